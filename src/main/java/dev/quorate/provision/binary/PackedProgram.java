@@ -5,16 +5,14 @@ import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.files.AtomicFile;
 import dev.quorate.files.PrivateFiles;
+import dev.quorate.files.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
@@ -50,7 +48,7 @@ public final class PackedProgram {
     /** The SHA-256 of the uncompressed program. */
     public synchronized String sha256() {
         if (sha256 == null) {
-            sha256 = attempt("read " + file, () -> new KnownSums(cache).sumOf(file, () -> digest(content())));
+            sha256 = attempt("read " + file, () -> new KnownSums(cache).sumOf(file, () -> Sha256.of(content())));
         }
         return sha256;
     }
@@ -140,14 +138,6 @@ public final class PackedProgram {
         } catch (IOException e) {
             throw new OperatorException(
                     Failure.of(ExitCode.IO, "cannot %s on this machine: %s".formatted(verb, e.getMessage())), e);
-        }
-    }
-
-    private static String digest(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.files.AtomicFile;
+import dev.quorate.files.Sha256;
 import dev.quorate.remote.FileAccess;
 import dev.quorate.remote.FileFacts;
 import dev.quorate.remote.HostFiles;
@@ -21,7 +22,6 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -82,7 +82,7 @@ final class LocalFiles implements HostFiles {
     @Override
     public String sha256(Path path) {
         return attempt("read", path, () -> {
-            MessageDigest digest = sha256();
+            MessageDigest digest = Sha256.digest();
             try (InputStream content = new DigestInputStream(Files.newInputStream(path), digest)) {
                 content.transferTo(OutputStream.nullOutputStream());
             }
@@ -208,14 +208,6 @@ final class LocalFiles implements HostFiles {
         } catch (IOException e) {
             String what = "cannot %s %s on %s: %s".formatted(verb, path, host, Reasons.of(e));
             throw new OperatorException(Failure.of(ExitCode.IO, what), e);
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.quorate.remote.ssh;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.quorate.files.Sha256;
 import java.security.PublicKey;
 import java.util.Arrays;
 import java.util.Base64;
@@ -23,12 +22,8 @@ public record HostKey(String type, byte[] blob) {
 
     /** {@code SHA256:…} as OpenSSH shows it. */
     public String fingerprint() {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(blob);
-            return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        byte[] digest = Sha256.digest().digest(blob);
+        return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest);
     }
 
     /** The short name of the type: {@code ED25519}. */

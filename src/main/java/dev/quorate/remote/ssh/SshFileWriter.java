@@ -3,6 +3,7 @@ package dev.quorate.remote.ssh;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.files.Sha256;
 import dev.quorate.remote.CommandOutput;
 import dev.quorate.remote.CommandResult;
 import dev.quorate.remote.FileAccess;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -44,7 +44,7 @@ final class SshFileWriter {
         List<Object> words = new ArrayList<>();
         var contents = new ByteArrayOutputStream();
         for (NewFile file : files) {
-            String sum = HexFormat.of().formatHex(sha256().digest(file.content()));
+            String sum = HexFormat.of().formatHex(Sha256.digest().digest(file.content()));
             words.addAll(wanted(file.path(), file.access(), sum, file.content().length));
             contents.writeBytes(file.content());
         }
@@ -101,7 +101,7 @@ final class SshFileWriter {
     }
 
     private static String localSum(Path local) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.digest();
         try (InputStream content = new DigestInputStream(Files.newInputStream(local), digest)) {
             content.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(digest.digest());
@@ -112,13 +112,5 @@ final class SshFileWriter {
 
     private static OperatorException cannotRead(Path local, IOException e) {
         return new OperatorException(Failure.of(ExitCode.IO, "cannot read %s: %s".formatted(local, e.getMessage())), e);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

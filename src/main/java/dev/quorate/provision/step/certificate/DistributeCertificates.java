@@ -1,5 +1,6 @@
 package dev.quorate.provision.step.certificate;
 
+import dev.quorate.files.Sha256;
 import dev.quorate.plan.Change;
 import dev.quorate.plan.InformedStep;
 import dev.quorate.plan.StepState;
@@ -7,7 +8,6 @@ import dev.quorate.provision.node.NodeFile;
 import dev.quorate.provision.step.host.AccessDifference;
 import dev.quorate.provision.step.host.OperatorFiles;
 import dev.quorate.provision.step.host.PresentFiles;
-import dev.quorate.provision.step.host.Sha256;
 import dev.quorate.remote.FileFacts;
 import dev.quorate.remote.Host;
 import dev.quorate.remote.NewFile;
