@@ -6,7 +6,7 @@ _quorate_at() { # what may stand at a place among the command words
     words=() also=() flags=() kinds=()
     case $1 in
     '')
-        words=(connect use context protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect member move-leader auth user role access cluster quorum status doctor top endpoint alarm downgrade check make-mirror snapshot recover runbook tree defrag space pki host sandbox history help options version completion wait assert record every run exit)
+        words=(connect use context protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect member move-leader auth user role access cluster quorum status doctor top endpoint alarm downgrade check make-mirror snapshot recover runbook tree defrag space pki host audit sandbox history help options version completion wait assert record every run exit)
         also=(compact)
         flags=(--command --set --keep-going --echo --version)
         kinds=('--command=' '-c=' '--set=')
@@ -401,7 +401,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--keep=' '--within=' '1=directory')
         ;;
     recover)
-        words=(collect restore force-new-cluster)
+        words=(collect restore force-new-cluster timeline)
         also=(assess)
         flags=(--file --sudo-password-file --sudo-password-env)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
@@ -417,6 +417,10 @@ _quorate_at() { # what may stand at a place among the command words
     'recover force-new-cluster')
         flags=(--file --without --bump-revision --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
         kinds=('--file=file' '--without=live' '--bump-revision=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
+    'recover timeline')
+        flags=(--since --all --file)
+        kinds=('--since=' '--file=file' '1=live')
         ;;
     'recover assess')
         flags=(--file --sudo-password-file --sudo-password-env)
@@ -529,6 +533,17 @@ _quorate_at() { # what may stand at a place among the command words
     'host copy-key')
         flags=(--public-key --hosts --file --ssh-user --identity --jump --known-hosts --accept-new --width)
         kinds=('--public-key=file' '--hosts=live' '--file=file' '--ssh-user=' '--identity=file' '--jump=' '--known-hosts=file' '--width=')
+        ;;
+    audit)
+        words=(show verify)
+        ;;
+    'audit show')
+        flags=(--since --limit --all --file)
+        kinds=('--since=' '--limit=' '-n=' '--file=file' '1=live')
+        ;;
+    'audit verify')
+        flags=(--hash --file)
+        kinds=('--hash=' '--file=file')
         ;;
     sandbox)
         words=(up down status start stop kill pause resume)

@@ -97,7 +97,7 @@ final class ConsoleWiring {
     }
 
     private LineExecutor makeExecutor() {
-        AuditTrail audit = new AuditTrail(shared.auditLog(), shared.clock(), shared.user(), safeText.get());
+        AuditTrail audit = new AuditTrail(shared.auditor(), safeText.get());
         LineSessions sessions = new LineSessions(
                 shared.sessions(),
                 shared.resolver(),

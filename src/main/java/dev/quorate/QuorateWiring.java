@@ -23,6 +23,7 @@ import dev.quorate.shell.run.ActiveQuestions;
 import dev.quorate.snapshot.SnapshotFeature;
 import dev.quorate.space.SpaceFeature;
 import dev.quorate.time.WorkingClock;
+import dev.quorate.timeline.TimelineFeature;
 import dev.quorate.top.TopFeature;
 import dev.quorate.upgrade.UpgradeFeature;
 import dev.quorate.watch.WatchFeature;
@@ -68,6 +69,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new SpaceFeature(shared, snapshots::save),
                 new AuthorityFeature(shared),
                 new HostsFeature(shared),
+                new TimelineFeature(shared),
                 new SandboxFeature(shared));
     }
 

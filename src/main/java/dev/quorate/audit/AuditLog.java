@@ -1,57 +1,117 @@
 package dev.quorate.audit;
 
 import dev.quorate.files.PrivateFiles;
-import dev.quorate.output.JsonRenderer;
-import java.io.ByteArrayOutputStream;
+import dev.quorate.time.Polling;
+import dev.quorate.time.Sleeper;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import java.time.Duration;
 
 /**
- * Appends entries to a file that only its owner can read. Each entry is a single write, so that those of several consoles do
- * not mix.
+ * Appends entries to a file that only its owner can read. Several consoles can share the file. It is opened for each
+ * entry, so moving it away starts a new log, also in consoles that are running.
+ *
+ * <p>Nothing is read or written through a channel, which an interrupted thread cannot use. So interrupted commands are
+ * recorded too.
  */
-public final class AuditLog implements AutoCloseable {
+public final class AuditLog {
+
+    /** A file lock belongs to the whole process, so threads need a lock of their own. */
+    private static final Object THREADS = new Object();
+
+    private static final Polling OTHER_CONSOLES =
+            new Polling(Sleeper.real(), Duration.ofSeconds(3), Duration.ofMillis(1));
 
     private final Path file;
-    private @Nullable OutputStream out;
 
     public AuditLog(Path file) {
         this.file = file;
     }
 
-    /** @throws IOException if the entry cannot be written; the command has already run */
-    public synchronized void record(AuditEntry entry) throws IOException {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        new JsonRenderer(line::writeBytes, false).write(entry.tree());
-        line.write('\n');
-        open().write(line.toByteArray());
+    /** @throws IOException if the entry cannot be written */
+    void record(AuditEntry entry) throws IOException {
+        synchronized (THREADS) {
+            try (OutputStream log = openLog();
+                    RandomAccessFile head = openHead()) {
+                lock(head);
+                String end = end();
+                ChainedLine line = ChainedLine.after(previousHash(ChainHead.read(head), end), entry);
+                if (!end.isEmpty() && !end.endsWith("\n")) {
+                    log.write('\n');
+                }
+                log.write(line.bytes());
+                new ChainHead(Files.size(file), line.hash()).write(head);
+            }
+        }
     }
 
     /** @throws IOException if the log cannot be opened for writing */
-    synchronized void prepare() throws IOException {
-        open();
+    void prepare() throws IOException {
+        synchronized (THREADS) {
+            openLog().close();
+            openHead().close();
+        }
+    }
+
+    /** Whether the directory of the log exists. */
+    boolean hasDirectory() {
+        return Files.isDirectory(file.resolveSibling("."));
+    }
+
+    /** If the log has become shorter, continues after the line that was removed, so that the gap stays visible. */
+    private String previousHash(ChainHead head, String end) throws IOException {
+        boolean shortened = !end.isEmpty() && Files.size(file) < head.size();
+        return shortened ? head.hash() : ChainedLine.parse(end.stripTrailing()).hash();
+    }
+
+    /** The last bytes of the log, enough to contain the hash of its last line. */
+    private String end() throws IOException {
+        try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
+            byte[] end = new byte[(int) Math.min(log.length(), ChainedLine.ENDING + 1)];
+            log.seek(log.length() - end.length);
+            log.readFully(end);
+            return new String(end, StandardCharsets.ISO_8859_1);
+        }
     }
 
     /**
-     * Uses a stream and not a channel, as an interrupted thread cannot write to a channel. So interrupted commands are
-     * recorded too.
+     * Locks {@code head} until it is closed. Continues without the lock after a while: a suspended console must not block
+     * the one that repairs a cluster.
      */
-    private OutputStream open() throws IOException {
-        if (out == null) {
-            PrivateFiles.create(file);
-            out = new FileOutputStream(file.toFile(), true);
+    private static void lock(RandomAccessFile head) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            OTHER_CONSOLES.until(() -> mayWrite(head));
+        } catch (InterruptedException e) {
+            interrupted = true;
         }
-        return out;
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
-    @Override
-    public synchronized void close() throws IOException {
-        if (out != null) {
-            out.close();
-            out = null;
+    private static boolean mayWrite(RandomAccessFile head) {
+        try {
+            return head.getChannel().tryLock() != null;
+        } catch (IOException e) {
+            // The file system has no locks.
+            return true;
         }
+    }
+
+    private OutputStream openLog() throws IOException {
+        PrivateFiles.create(file);
+        return new FileOutputStream(file.toFile(), true);
+    }
+
+    private RandomAccessFile openHead() throws IOException {
+        Path head = ChainHead.fileOf(file);
+        PrivateFiles.create(head);
+        return new RandomAccessFile(head.toFile(), "rw");
     }
 }

@@ -7,51 +7,35 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.remote.HostAudit;
 import dev.quorate.remote.HostChange;
 import java.io.IOException;
-import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
 
 /**
  * Records each change to a host in the audit log when it ends, whether it succeeded or not: the cluster and the host, the
  * whole command without secrets, and how long it took. If the log cannot be opened, the change is not started.
+ *
+ * @param plan identifies the run of the plan that makes the changes; empty if there is none
  */
-public final class HostChanges implements HostAudit {
-
-    private final AuditLog log;
-    private final Clock clock;
-    private final String user;
-
-    public HostChanges(AuditLog log, Clock clock, String user) {
-        this.log = log;
-        this.clock = clock;
-        this.user = user;
-    }
+record HostChanges(Auditor auditor, String plan) implements HostAudit {
 
     @Override
     public Ending changing(String cluster, HostChange change) {
         try {
-            log.prepare();
+            auditor.log().prepare();
         } catch (IOException e) {
             throw failed("cannot write the audit log, so nothing was changed on " + change.host(), e);
         }
-        Instant start = clock.instant();
-        return status -> record(new AuditEntry(
-                start,
-                user,
-                cluster,
-                Optional.of(change.host()),
-                change.withCommand(UndeclaredWords.shown(change.command())).text(),
-                status,
-                Duration.between(start, clock.instant())));
-    }
-
-    private void record(AuditEntry entry) {
-        try {
-            log.record(entry);
-        } catch (IOException e) {
-            throw failed("cannot write the audit log after '%s'".formatted(entry.line()), e);
-        }
+        Instant start = auditor.clock().instant();
+        String text =
+                change.withCommand(UndeclaredWords.shown(change.command())).text();
+        AuditEvent event = new AuditEvent(AuditEvent.Kind.HOST, plan, change.host(), text, List.of());
+        return status -> {
+            try {
+                auditor.record(start, cluster, event, status);
+            } catch (IOException e) {
+                throw failed("cannot write the audit log after '%s'".formatted(text), e);
+            }
+        };
     }
 
     private static OperatorException failed(String what, IOException e) {

@@ -34,6 +34,9 @@ public record Secrecy(String name, Rule rule) {
     /** A value that is stored under the key before it. */
     public static final Secrecy DATA = new Secrecy("data", (word, line) -> line.value(line.before(), word));
 
+    /** The words of a condition. Its quoted texts and the values of variables are left out of the audit log. */
+    public static final Secrecy CONDITION = new Secrecy("condition", NONE.rule());
+
     /** Command lines. Their words are shown as if the lines had been typed. */
     public static final Secrecy LINES = new Secrecy("lines", (word, line) -> line.lines(word));
 

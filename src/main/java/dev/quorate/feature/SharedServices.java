@@ -1,7 +1,7 @@
 package dev.quorate.feature;
 
 import dev.quorate.audit.AuditLog;
-import dev.quorate.audit.HostChanges;
+import dev.quorate.audit.Auditor;
 import dev.quorate.concurrent.Lazy;
 import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.health.SizeLog;
@@ -29,7 +29,6 @@ import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import dev.quorate.time.Sleeper;
 import dev.quorate.time.WorkingClock;
-import java.io.IOException;
 import java.time.Clock;
 import java.util.Map;
 
@@ -53,7 +52,6 @@ public final class SharedServices implements AutoCloseable {
     private final Lazy<ClusterContexts> clusterContexts =
             new Lazy<>(() -> new ClusterContexts(contexts(), resolver(), sessions()));
     private final Lazy<SizeLog> sizes = new Lazy<>(() -> new SizeLog(home(), clock()));
-    private final Lazy<AuditLog> auditLog = new Lazy<>(() -> new AuditLog(home().audit()));
 
     private final Lazy<LocalHost> thisMachine =
             new Lazy<>(() -> new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real())));
@@ -93,11 +91,7 @@ public final class SharedServices implements AutoCloseable {
     }
 
     private OperationRunner makeOperations() {
-        return new OperationRunner(
-                clusterHosts(),
-                operationTools(),
-                new HostChanges(auditLog(), clock(), user()),
-                clusterContexts()::connection);
+        return new OperationRunner(clusterHosts(), operationTools(), auditor(), clusterContexts()::connection);
     }
 
     private OperationTools operationTools() {
@@ -167,8 +161,9 @@ public final class SharedServices implements AutoCloseable {
         return sizes.get();
     }
 
-    public AuditLog auditLog() {
-        return auditLog.get();
+    /** Writes the audit log. */
+    public Auditor auditor() {
+        return new Auditor(new AuditLog(home().audit()), clock(), user());
     }
 
     public LocalHost thisMachine() {
@@ -195,7 +190,7 @@ public final class SharedServices implements AutoCloseable {
 
     /** Runs changes that need only the endpoints of the session's cluster. */
     public ApiOperationRunner apiOperations() {
-        return new ApiOperationRunner(sessions(), connections(), home(), operationTools());
+        return new ApiOperationRunner(sessions(), connections(), home(), operationTools(), auditor());
     }
 
     public Passphrases passphrases() {
@@ -206,14 +201,5 @@ public final class SharedServices implements AutoCloseable {
     public void close() {
         sshHosts.ifMade(SshHosts::close);
         connections.ifMade(Connections::close);
-        auditLog.ifMade(SharedServices::close);
-    }
-
-    private static void close(AuditLog log) {
-        try {
-            log.close();
-        } catch (IOException _) {
-            // Nothing is lost: each entry is written at once, and a failure to write it has already been reported.
-        }
     }
 }

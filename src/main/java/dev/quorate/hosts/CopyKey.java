@@ -11,11 +11,13 @@ import dev.quorate.output.Table;
 import dev.quorate.output.Tree;
 import dev.quorate.output.View;
 import dev.quorate.remote.CommandResult;
+import dev.quorate.remote.Host;
 import dev.quorate.remote.ShellScript;
 import dev.quorate.remote.ssh.SshHosts;
 import dev.quorate.remote.ssh.SshSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -26,9 +28,11 @@ final class CopyKey {
     private static final ShellScript ADD = ShellScript.file("add-authorized-key", "write ~/.ssh/authorized_keys");
 
     private final SshHosts connections;
+    private final Function<SshSettings, Host> audited;
     private final Invocation line;
 
-    CopyKey(SshHosts connections, Invocation line) {
+    CopyKey(SshHosts connections, Function<SshSettings, Host> audited, Invocation line) {
+        this.audited = audited;
         this.connections = connections;
         this.line = line;
     }
@@ -48,7 +52,7 @@ final class CopyKey {
 
     private Copied copied(SshSettings host, PublicKey key) throws InterruptedException {
         byte[] input = (key.text() + "\n").getBytes(StandardCharsets.UTF_8);
-        CommandResult result = connections.host(host).run(ADD.changes().withInput(input));
+        CommandResult result = audited.apply(host).run(ADD.changes().withInput(input));
         if (!result.succeeded()) {
             throw OperatorException.of(
                     ExitCode.ERROR,

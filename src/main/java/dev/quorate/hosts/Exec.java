@@ -10,7 +10,6 @@ import dev.quorate.output.OutputFormat;
 import dev.quorate.remote.CommandOutput;
 import dev.quorate.remote.CommandResult;
 import dev.quorate.remote.Host;
-import dev.quorate.remote.ssh.SshHosts;
 import dev.quorate.remote.ssh.SshSettings;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -26,10 +26,10 @@ import java.util.stream.Collectors;
  */
 final class Exec {
 
-    private final SshHosts connections;
+    private final Function<SshSettings, Host> connections;
     private final Invocation line;
 
-    Exec(SshHosts connections, Invocation line) {
+    Exec(Function<SshSettings, Host> connections, Invocation line) {
         this.connections = connections;
         this.line = line;
     }
@@ -39,7 +39,7 @@ final class Exec {
             return;
         }
         if (hosts.size() == 1 && line.format() == OutputFormat.SIMPLE) {
-            stream(command, connections.host(hosts.getFirst()));
+            stream(command, connections.apply(hosts.getFirst()));
         } else {
             runOnAll(command, hosts, width);
         }
@@ -85,8 +85,8 @@ final class Exec {
     }
 
     private void runOnAll(HostCommandLine command, List<SshSettings> hosts, int width) throws InterruptedException {
-        List<CommandAnswer<CommandResult>> answers =
-                CommandAnswer.ofAll(hosts, width, host -> connections.host(host).run(command.command()));
+        List<CommandAnswer<CommandResult>> answers = CommandAnswer.ofAll(
+                hosts, width, host -> connections.apply(host).run(command.command()));
         List<CommandResult> results = CommandAnswer.values(answers);
         line.print(new ExecView(results));
         results.forEach(this::noteErrors);

@@ -1,6 +1,8 @@
 package dev.quorate.hosts;
 
+import dev.quorate.audit.Auditor;
 import dev.quorate.command.Argument;
+import dev.quorate.command.ChangeTarget;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.CompletionKind;
@@ -11,16 +13,17 @@ import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.environment.UserHome;
 import dev.quorate.passphrase.SudoFlags;
+import dev.quorate.remote.Host;
 import dev.quorate.remote.ssh.SshHosts;
 import dev.quorate.remote.ssh.SshSettings;
 import dev.quorate.remote.ssh.Sudo;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Sessions;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The {@code host} commands. */
@@ -46,7 +49,7 @@ public final class HostCommands implements CommandGroup {
 
     private final HostChoice choice;
     private final Supplier<SshHosts> connections;
-    private final Clock clock;
+    private final Auditor auditor;
     private final Map<String, String> environment;
 
     /** @param connections created on first use */
@@ -54,11 +57,11 @@ public final class HostCommands implements CommandGroup {
             QuorateHome home,
             Sessions sessions,
             Supplier<SshHosts> connections,
-            Clock clock,
+            Auditor auditor,
             Map<String, String> environment) {
         this.choice = new HostChoice(home, sessions);
         this.connections = connections;
-        this.clock = clock;
+        this.auditor = auditor;
         this.environment = environment;
     }
 
@@ -116,14 +119,14 @@ public final class HostCommands implements CommandGroup {
         List<CommandAnswer<FactsOfHost>> answers = CommandAnswer.ofAll(
                 choice.of(line),
                 line.get(HostFlags.WIDTH),
-                host -> FactsOfHost.of(connections.get().host(host), clock));
+                host -> FactsOfHost.of(connections.get().host(host), auditor.clock()));
         line.print(new FactsView(CommandAnswer.values(answers)));
         CommandAnswer.requireAll(answers, line::note);
     }
 
     private void exec(Invocation line) throws InterruptedException {
         HostCommandLine command = new HostCommandLine(line.get(COMMAND));
-        new Exec(connections.get(), line).run(command, withSudo(line), line.get(HostFlags.WIDTH));
+        new Exec(audited(line), line).run(command, withSudo(line), line.get(HostFlags.WIDTH));
     }
 
     private void logs(Invocation line) throws InterruptedException {
@@ -146,11 +149,17 @@ public final class HostCommands implements CommandGroup {
     private void copyKey(Invocation line) throws InterruptedException {
         Path home = UserHome.of(environment);
         PublicKey key = PublicKey.find(line.get(PUBLIC_KEY), home);
-        new CopyKey(connections.get(), line).to(choice.of(line), key, line.get(HostFlags.WIDTH));
+        new CopyKey(connections.get(), audited(line), line).to(choice.of(line), key, line.get(HostFlags.WIDTH));
     }
 
     private List<SshSettings> withSudo(Invocation line) {
         Sudo sudo = line.get(HostFlags.SUDO) ? Sudo.AUTO : Sudo.NONE;
         return choice.of(line).stream().map(host -> host.withSudo(sudo)).toList();
+    }
+
+    private Function<SshSettings, Host> audited(Invocation line) {
+        String cluster = choice.target(line) instanceof ChangeTarget.Named(String name) ? name : "";
+        return host -> auditor.audited(
+                connections.get().host(host), cluster, line.command().words());
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.operation;
 
+import dev.quorate.audit.Auditor;
 import dev.quorate.command.Invocation;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.etcd.KeptClients;
@@ -31,12 +32,15 @@ public final class ApiOperationRunner {
     private final Connections connections;
     private final QuorateHome home;
     private final OperationTools tools;
+    private final Auditor auditor;
 
-    public ApiOperationRunner(Sessions sessions, Connections connections, QuorateHome home, OperationTools tools) {
+    public ApiOperationRunner(
+            Sessions sessions, Connections connections, QuorateHome home, OperationTools tools, Auditor auditor) {
         this.sessions = sessions;
         this.connections = connections;
         this.home = home;
         this.tools = tools;
+        this.auditor = auditor;
     }
 
     /**
@@ -86,7 +90,9 @@ public final class ApiOperationRunner {
             }
         }
         try (PlanProgress progress = new PlanProgress(line::note, tools.working())) {
-            return runner().run(plan.get(), progress);
+            return runner().run(
+                            plan.get(),
+                            auditor.plan(sessions.current().shownName()).and(progress));
         }
     }
 

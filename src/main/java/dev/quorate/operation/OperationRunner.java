@@ -1,5 +1,7 @@
 package dev.quorate.operation;
 
+import dev.quorate.audit.Auditor;
+import dev.quorate.audit.PlanAudit;
 import dev.quorate.command.Invocation;
 import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.etcd.EtcdSettings;
@@ -16,9 +18,7 @@ import dev.quorate.plan.PlanQuestions;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.PlanRunner;
 import dev.quorate.provision.node.NodeLayout;
-import dev.quorate.remote.AuditedHost;
 import dev.quorate.remote.Host;
-import dev.quorate.remote.HostAudit;
 import dev.quorate.remote.ReadOnlyHost;
 import dev.quorate.spec.NodeSpec;
 import java.util.List;
@@ -37,13 +37,13 @@ public final class OperationRunner {
 
     private final ClusterHosts hosts;
     private final OperationTools tools;
-    private final HostAudit audit;
+    private final Auditor auditor;
     private final SavedConnection saved;
 
-    public OperationRunner(ClusterHosts hosts, OperationTools tools, HostAudit audit, SavedConnection saved) {
+    public OperationRunner(ClusterHosts hosts, OperationTools tools, Auditor auditor, SavedConnection saved) {
         this.hosts = hosts;
         this.tools = tools;
-        this.audit = audit;
+        this.auditor = auditor;
         this.saved = saved;
     }
 
@@ -140,15 +140,16 @@ public final class OperationRunner {
     private PlanReport change(KnownCluster cluster, ClusterOperation operation, String timestamp, Dialogue operator) {
         try (Hosts open = hosts.open(cluster.spec());
                 KeptClients clients = new KeptClients(tools.clients())) {
-            Function<NodeSpec, Host> audited = member ->
-                    new AuditedHost(open.of(member), audit, cluster.spec().name());
+            PlanAudit audit = auditor.plan(cluster.spec().name());
+            Function<NodeSpec, Host> audited = member -> audit.audited(open.of(member));
             List<NodeLayout> members = cluster.layouts(audited);
             PlanRunner runner = new PlanRunner(tools.clock(), HOSTS_AT_ONCE);
             HostSurvey survey = HostSurvey.of(runner, cluster, operation, members, operator.listener())
                     .require(member -> operation.needs(member, cluster));
             OperationContext context = new OperationContext(
                     cluster, members, survey.fit(), audited, with(clients, cluster), saved, timestamp);
-            return survey.before(() -> runner.run(plan(operation, context), operator.listener(), operator.questions()));
+            return survey.before(
+                    () -> runner.run(plan(operation, context), audit.and(operator.listener()), operator.questions()));
         }
     }
 

@@ -3,52 +3,52 @@ package dev.quorate.plan;
 import java.time.Duration;
 import java.util.List;
 
-/** Passes the events of a parallel stage to a listener one at a time. */
+/** Passes the events of a parallel stage to listeners one at a time. */
 final class OneAtATime implements PlanListener {
 
-    private final PlanListener listener;
+    private final List<PlanListener> listeners;
 
-    OneAtATime(PlanListener listener) {
-        this.listener = listener;
+    OneAtATime(PlanListener... listeners) {
+        this.listeners = List.of(listeners);
     }
 
     @Override
     public synchronized void planStarted(Plan plan) {
-        listener.planStarted(plan);
+        listeners.forEach(listener -> listener.planStarted(plan));
     }
 
     @Override
     public synchronized void stageStarted(Stage stage) {
-        listener.stageStarted(stage);
+        listeners.forEach(listener -> listener.stageStarted(stage));
     }
 
     @Override
     public synchronized void stepInspected(Step step, StepState state) {
-        listener.stepInspected(step, state);
+        listeners.forEach(listener -> listener.stepInspected(step, state));
     }
 
     @Override
     public synchronized void stepApplying(Step step) {
-        listener.stepApplying(step);
+        listeners.forEach(listener -> listener.stepApplying(step));
     }
 
     @Override
     public synchronized void stepFinished(StepOutcome outcome) {
-        listener.stepFinished(outcome);
+        listeners.forEach(listener -> listener.stepFinished(outcome));
     }
 
     @Override
     public synchronized void targetLeftOut(StepOutcome outcome) {
-        listener.targetLeftOut(outcome);
+        listeners.forEach(listener -> listener.targetLeftOut(outcome));
     }
 
     @Override
     public synchronized void stageFinished(Stage stage, List<StepOutcome> outcomes, Duration took) {
-        listener.stageFinished(stage, outcomes, took);
+        listeners.forEach(listener -> listener.stageFinished(stage, outcomes, took));
     }
 
     @Override
     public synchronized void planFinished(PlanReport report, Duration took) {
-        listener.planFinished(report, took);
+        listeners.forEach(listener -> listener.planFinished(report, took));
     }
 }

@@ -11,6 +11,11 @@ public interface PlanListener {
 
     PlanListener NONE = new PlanListener() {};
 
+    /** A listener that passes each event to this one and then to {@code other}. */
+    default PlanListener and(PlanListener other) {
+        return new OneAtATime(this, other);
+    }
+
     default void planStarted(Plan plan) {}
 
     default void stageStarted(Stage stage) {}

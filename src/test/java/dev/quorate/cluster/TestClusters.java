@@ -21,6 +21,7 @@ import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.SshSpec;
 import dev.quorate.spec.file.ClusterDocument;
 import dev.quorate.spec.file.SpecWriter;
+import dev.quorate.testing.Auditors;
 import dev.quorate.testing.hosts.TestHosts;
 import dev.quorate.time.Sleeper;
 import dev.quorate.time.WorkingClock;
@@ -49,10 +50,7 @@ final class TestClusters {
                 new WorkingClock(Clock.systemUTC()),
                 Sleeper.real());
         return new OperationRunner(
-                spec -> connect(spec, home, questions),
-                tools,
-                (cluster, change) -> status -> {},
-                _ -> Optional.empty());
+                spec -> connect(spec, home, questions), tools, Auditors.in(home), _ -> Optional.empty());
     }
 
     /** As by a console that is opened for one line. */

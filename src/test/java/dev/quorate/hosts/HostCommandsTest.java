@@ -7,11 +7,11 @@ import dev.quorate.session.ContextStore;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
+import dev.quorate.testing.Auditors;
 import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.Lines;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +48,7 @@ class HostCommandsTest {
                 () -> {
                     throw new AssertionError("nobody is to be logged in");
                 },
-                Clock.systemUTC(),
+                Auditors.in(directory),
                 Map.of());
     }
 }

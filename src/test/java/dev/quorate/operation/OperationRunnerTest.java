@@ -19,6 +19,7 @@ import dev.quorate.remote.Host;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.file.ClusterDocument;
+import dev.quorate.testing.Auditors;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.Lines;
@@ -273,7 +274,7 @@ class OperationRunnerTest {
                 },
                 new WorkingClock(Clock.systemUTC()),
                 Sleeper.real());
-        return new OperationRunner(_ -> connected(), tools, (changed, change) -> status -> {}, _ -> Optional.empty());
+        return new OperationRunner(_ -> connected(), tools, Auditors.in(home), _ -> Optional.empty());
     }
 
     private Hosts connected() {

@@ -36,7 +36,7 @@ final class SandboxConsole {
         ContextStore contexts = new ContextStore(home);
         SessionResolver resolver = new SessionResolver(Map.of(), contexts);
         Sessions sessions = new Sessions(resolver.forOneLine());
-        this.operations = LocalCluster.operations(hosts, environment);
+        this.operations = LocalCluster.operations(home, hosts, environment);
         this.sandbox = new Sandbox(home, hosts, new NewSandbox(binaries));
         this.commands = new SandboxCommands(
                 () -> sandbox, () -> operations, () -> new ClusterContexts(contexts, resolver, sessions));

@@ -75,7 +75,7 @@ public final class LocalCluster implements AutoCloseable {
         this.home = new QuorateHome(directory);
         this.spec = spec;
         this.hosts = hosts(home);
-        this.operations = operations(hosts, System.getenv());
+        this.operations = operations(home, hosts, System.getenv());
     }
 
     /** Members etcd1, etcd2 and so on of etcd 3.5, below {@code directory}; none is started yet. */
@@ -113,7 +113,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** @param environment tells where etcd is */
-    public static OperationRunner operations(ClusterHosts hosts, Map<String, String> environment) {
+    public static OperationRunner operations(QuorateHome home, ClusterHosts hosts, Map<String, String> environment) {
         Host here = new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real()));
         OperationTools tools = new OperationTools(
                 here,
@@ -121,7 +121,7 @@ public final class LocalCluster implements AutoCloseable {
                 new JetcdClients(),
                 new WorkingClock(Clock.systemUTC()),
                 Sleeper.real());
-        return new OperationRunner(hosts, tools, (cluster, change) -> status -> {}, _ -> Optional.empty());
+        return new OperationRunner(hosts, tools, Auditors.in(home.audit().getParent()), _ -> Optional.empty());
     }
 
     public OperationRunner operations() {

@@ -3,6 +3,7 @@ package dev.quorate.shell.condition;
 import dev.quorate.command.Argument;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CommandSpec;
+import dev.quorate.command.Secrecy;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.shell.line.PositionalWords;
 import java.util.List;
@@ -22,8 +23,10 @@ public final class ConditionCommands implements CommandGroup {
 
             """;
 
-    private static final Argument<List<String>> CONDITION =
-            Argument.oneOrMore("condition", ValueTypes.TEXT.named("condition"), "such as healthy, or revision >= 100");
+    private static final Argument<List<String>> CONDITION = Argument.oneOrMore(
+            "condition",
+            ValueTypes.TEXT.named("condition").keeping(Secrecy.CONDITION),
+            "such as healthy, or revision >= 100");
 
     private final Conditions conditions;
 

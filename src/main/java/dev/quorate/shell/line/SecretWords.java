@@ -132,17 +132,29 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
                 int program =
                         scan.dashes() ? words.size() - scan.wordsAfterDashes().size() : next;
                 shown.putAll(of(words.subList(Math.max(next, program), end)));
+                words.subList(next, end).forEach(word -> shown.computeIfPresent(word, this::asCommandLine));
             }
             next = end;
         }
         show(words, next, words.size(), ofSurplus(command), shown);
     }
 
+    /** A word of another program may be a whole command line, as in {@code host exec 'etcdctl --user a:b get c'}. */
+    private String asCommandLine(Word word, String shown) {
+        if (word.text().chars().noneMatch(Character::isWhitespace) || shown.equals(length(word.text()))) {
+            return shown;
+        }
+        String safe = Secrecy.SHELL.shown(without(shown));
+        return lengths || safe.equals(shown) ? safe : Secrecy.HIDDEN;
+    }
+
     private void show(List<Word> words, int start, int end, Secrecy secrecy, Map<Word, String> shown) {
         for (int index = start; index < end; index++) {
             String before = String.join(
                     " ", words.subList(0, index).stream().map(Word::text).toList());
-            shown.put(words.get(index), secrecy.shown(words.get(index).text(), new Place(before, this)));
+            Word word = words.get(index);
+            boolean compared = lengths && word.quoted() && secrecy.equals(Secrecy.CONDITION);
+            shown.put(word, compared ? length(word.text()) : secrecy.shown(word.text(), new Place(before, this)));
         }
     }
 

@@ -1,49 +1,56 @@
 package dev.quorate.shell.run;
 
-import dev.quorate.audit.AuditEntry;
-import dev.quorate.audit.AuditLog;
+import dev.quorate.audit.AuditEvent;
+import dev.quorate.audit.Auditor;
+import dev.quorate.command.ChangeTarget;
 import dev.quorate.command.Effect;
-import dev.quorate.etcd.Endpoint;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.session.Session;
 import dev.quorate.shell.line.ParsedLine;
 import dev.quorate.shell.line.SafeText;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.stream.Collectors;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Records lines that could change something in the audit log. */
+/** Records command lines in the audit log. */
 public final class AuditTrail {
 
     /** The work of a line. */
     interface Work {
+
         void run() throws Exception;
     }
 
-    private final AuditLog log;
-    private final Clock clock;
-    private final String user;
+    /** A line that only reads is not recorded again for this long while it repeats, as under {@code every}. */
+    private static final Duration REPETITION = Duration.ofMinutes(1);
+
+    private record Recorded(String cluster, AuditEvent event, int status) {}
+
+    private final Auditor auditor;
     private final SafeText text;
+    private @Nullable Recorded last;
+    private Instant lastTime = Instant.MIN;
     private boolean complained;
 
     /** @param text writes lines without their secrets */
-    public AuditTrail(AuditLog log, Clock clock, String user, SafeText text) {
-        this.log = log;
-        this.clock = clock;
-        this.user = user;
+    public AuditTrail(Auditor auditor, SafeText text) {
+        this.auditor = auditor;
         this.text = text;
     }
 
-    /** Runs {@code work} and records it, unless the line only reads or is a dry run. */
+    /** Runs {@code work} and records it. Hidden commands that only read, such as completion, are not recorded. */
     void around(ParsedLine line, Session session, Streams.Talk error, Work work) throws Exception {
-        if (line.command().effectOf().apply(line) == Effect.READS
-                || session.options().dryRun()) {
+        boolean reads = line.command().effectOf().apply(line) == Effect.READS
+                || session.options().dryRun();
+        if (reads && line.command().hidden()) {
             work.run();
             return;
         }
-        Instant start = clock.instant();
+        AuditEvent.Kind kind = reads ? AuditEvent.Kind.READ : AuditEvent.Kind.CHANGE;
+        String cluster = cluster(line, session);
+        Instant start = auditor.clock().instant();
         int status = 1;
         try {
             work.run();
@@ -51,17 +58,32 @@ public final class AuditTrail {
         } catch (OperatorException e) {
             status = e.exitStatus();
             throw e;
+        } catch (LeaveException e) {
+            status = e.status();
+            throw e;
         } finally {
-            Duration took = Duration.between(start, clock.instant());
             record(
-                    new AuditEntry(start, user, cluster(session), text.withoutValues(line.source()), status, took),
+                    start,
+                    new Recorded(cluster, AuditEvent.of(kind, text.withoutValues(line.source()), List.of()), status),
                     error);
         }
     }
 
-    private void record(AuditEntry entry, Streams.Talk error) {
+    private synchronized void record(Instant start, Recorded line, Streams.Talk error) {
+        if (line.event().kind() == AuditEvent.Kind.CHANGE) {
+            recordChange(start, line, error);
+        } else if (line.equals(last) && start.isBefore(lastTime.plus(REPETITION))) {
+            return;
+        } else {
+            auditor.recordIfPossible(start, line.cluster(), line.event(), line.status());
+        }
+        last = line;
+        lastTime = start;
+    }
+
+    private void recordChange(Instant start, Recorded line, Streams.Talk error) {
         try {
-            log.record(entry);
+            auditor.record(start, line.cluster(), line.event(), line.status());
         } catch (IOException e) {
             if (!complained) {
                 error.line("Warning: the audit log cannot be written: " + e.getMessage());
@@ -70,10 +92,15 @@ public final class AuditTrail {
         }
     }
 
-    private static String cluster(Session session) {
-        return session.cluster()
-                .filter(name -> !name.isEmpty())
-                .orElseGet(() ->
-                        session.etcd().endpoints().stream().map(Endpoint::text).collect(Collectors.joining(",")));
+    /** The cluster that the line works on, which need not be the one in use. */
+    private static String cluster(ParsedLine line, Session session) {
+        try {
+            return line.command().changes().apply(line) instanceof ChangeTarget.Named(String name)
+                    ? name
+                    : session.shownName();
+        } catch (OperatorException e) {
+            // The line names a cluster file that cannot be read, which the command reports.
+            return session.shownName();
+        }
     }
 }

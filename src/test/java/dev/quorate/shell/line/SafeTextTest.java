@@ -188,4 +188,27 @@ class SafeTextTest {
     void blotsALineThatIsNotFinished() {
         assertThat(text.of("get a --password 'hunter", SecretRule.USUAL)).isEqualTo("get a --password ***");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "host exec 'etcdctl --user root:hunter2 get a'",
+                "host exec --sudo 'cd /tmp && TOKEN=hunter2 ./deploy'",
+                "host exec 'etcdctl user add ann:hunter2'",
+                "host exec -- sh -c 'curl -u ann:hunter2 localhost | wc'",
+                "lock a -- sh -c 'mysql --password=hunter2'",
+                "watch a -- sh -c 'etcdctl put /secret/a hunter2'",
+                "every 2s 'get a --password hunter2'",
+            })
+    void hidesSecretsInACommandLineThatIsOneWord(String typed) {
+        assertThat(text.of(typed, SecretRule.USUAL)).doesNotContain("hunter2").matches(SafeText::lacksSecret);
+        assertThat(text.withoutValues(Lexer.lex(typed).lines().getFirst())).doesNotContain("hunter2");
+    }
+
+    @Test
+    void keepsACommandLineThatIsOneWordAndHasNoSecret() {
+        String typed = "host exec 'systemctl restart etcd; df -h | tail'";
+
+        assertThat(text.of(typed, SecretRule.USUAL)).isEqualTo(typed);
+    }
 }

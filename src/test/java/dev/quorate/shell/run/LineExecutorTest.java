@@ -198,16 +198,22 @@ class LineExecutorTest {
     }
 
     @Test
-    void auditsWhatCouldChangeSomething() throws IOException {
+    void auditsEveryLineButARepeatedReadOnlyOnce() throws IOException {
         ShellFixture shell = new ShellFixture(home);
 
+        shell.run("get k", streams);
         shell.run("get k", streams);
         shell.run("put k 'much data' --user root:pw", streams);
         shell.run("member remove x --dry-run", streams);
 
-        assertThat(shell.auditLines())
-                .containsExactly("{\"time\":\"2026-01-02T03:04:05Z\",\"user\":\"ann\",\"cluster\":\"127.0.0.1:2379\","
-                        + "\"line\":\"put k (9 bytes) --user root:***\",\"status\":0,\"milliseconds\":0}");
+        List<String> lines = shell.auditLines();
+        assertThat(lines).hasSize(3);
+        assertThat(lines.get(0)).contains("\"kind\":\"read\",\"line\":\"get k\"");
+        assertThat(lines.get(1))
+                .startsWith("{\"time\":\"2026-01-02T03:04:05Z\",\"user\":\"ann\",\"cluster\":\"127.0.0.1:2379\","
+                        + "\"kind\":\"change\","
+                        + "\"line\":\"put k (9 bytes) --user root:***\",\"status\":0,\"milliseconds\":0,\"hash\":");
+        assertThat(lines.get(2)).contains("\"kind\":\"read\",\"line\":\"member remove x --dry-run\"");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(shell.audit())))
                 .isEqualTo("rw-------");
     }

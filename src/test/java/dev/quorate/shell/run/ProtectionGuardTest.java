@@ -247,6 +247,6 @@ class ProtectionGuardTest {
     void aRefusedLineIsInTheAuditLog() throws IOException {
         shell.run("put k v", streams);
 
-        assertThat(shell.auditLines()).singleElement().asString().contains("\"cluster\":\"prod\"", "\"status\":3");
+        assertThat(shell.auditLines()).last().asString().contains("\"cluster\":\"prod\"", "\"status\":3");
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.shell.run;
 
 import dev.quorate.audit.AuditLog;
+import dev.quorate.audit.Auditor;
 import dev.quorate.audit.SecretRule;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.session.ContextStore;
@@ -60,7 +61,7 @@ public final class ShellFixture {
                 .binder();
         protection = new Protection(contexts, clock);
         text = new SafeText(binder.catalog());
-        AuditTrail trail = new AuditTrail(new AuditLog(audit), clock, "ann", text);
+        AuditTrail trail = new AuditTrail(new Auditor(new AuditLog(audit), clock, "ann"), text);
         executor = new LineExecutor(
                 binder,
                 new LineSessions(sessions, resolver, this::urls),

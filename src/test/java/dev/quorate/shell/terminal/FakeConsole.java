@@ -1,6 +1,7 @@
 package dev.quorate.shell.terminal;
 
 import dev.quorate.audit.AuditLog;
+import dev.quorate.audit.Auditor;
 import dev.quorate.command.Argument;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.CompletionKind;
@@ -106,7 +107,7 @@ final class FakeConsole {
         lines.set(binder);
         Protection protection = new Protection(contexts, clock);
         SafeText text = new SafeText(binder.catalog());
-        AuditTrail audit = new AuditTrail(new AuditLog(home.audit()), clock, "tester", text);
+        AuditTrail audit = new AuditTrail(new Auditor(new AuditLog(home.audit()), clock, "tester"), text);
         LineExecutor executor = new LineExecutor(
                 binder,
                 new LineSessions(sessions, resolver, names -> names),

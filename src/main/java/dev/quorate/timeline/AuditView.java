@@ -1,0 +1,56 @@
+package dev.quorate.timeline;
+
+import dev.quorate.audit.AuditEntry;
+import dev.quorate.audit.AuditEvent;
+import dev.quorate.output.Table;
+import dev.quorate.output.TableView;
+import dev.quorate.output.Tree;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+
+/** Entries of the audit log, the oldest first. */
+record AuditView(List<AuditEntry> entries) implements TableView {
+
+    @Override
+    public Tree tree() {
+        return Tree.array(entries.stream().map(AuditEntry::tree).toList());
+    }
+
+    @Override
+    public Table table() {
+        return Table.leftAligned(
+                        List.of("time", "user", "cluster", "kind", "what", "status", "took"),
+                        entries.stream().map(AuditView::row).toList())
+                .withExpendable(List.of("took", "user", "kind"));
+    }
+
+    private static List<String> row(AuditEntry entry) {
+        return List.of(
+                time(entry),
+                entry.user(),
+                entry.cluster(),
+                entry.event().kind().word(),
+                what(entry.event()),
+                Integer.toString(entry.status()),
+                took(entry));
+    }
+
+    private static String what(AuditEvent event) {
+        return switch (event.kind()) {
+            case READ, CHANGE -> event.text();
+            case ASSESSMENT -> "found: " + event.text();
+            case PLAN -> "plan started: " + event.text();
+            case STEP, HOST -> event.host() + ": " + event.text();
+            case DONE -> "plan completed: " + event.text();
+        };
+    }
+
+    static String time(AuditEntry entry) {
+        return entry.time().truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    static String took(AuditEntry entry) {
+        return String.format(Locale.ROOT, "%.1f s", entry.took().toMillis() / 1000.0);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.quorate.timeline;
+
+import dev.quorate.audit.AuditEntry;
+import dev.quorate.audit.AuditEvent;
+import dev.quorate.audit.AuditEvent.Kind;
+import dev.quorate.output.LineSink;
+import dev.quorate.output.Table;
+import dev.quorate.output.Tree;
+import dev.quorate.output.View;
+import dev.quorate.output.Visible;
+import dev.quorate.time.DurationText;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * What was found and done on a cluster, as a Markdown list.
+ *
+ * @param entries at least one, in the order in which they began
+ */
+record TimelineView(String cluster, List<AuditEntry> entries) implements View {
+
+    @Override
+    public Tree tree() {
+        return new AuditView(entries).tree();
+    }
+
+    @Override
+    public Table table() {
+        return new AuditView(entries).table();
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        Set<String> completed = entries.stream()
+                .map(AuditEntry::event)
+                .filter(event -> event.kind() == Kind.DONE)
+                .map(AuditEvent::plan)
+                .collect(Collectors.toSet());
+        out.line("# Timeline of " + text(cluster));
+        out.line("");
+        out.line(summary());
+        out.line("");
+        for (AuditEntry entry : entries) {
+            AuditEvent event = entry.event();
+            String indent = event.plan().isEmpty() || event.kind() == Kind.PLAN ? "" : "  ";
+            out.line(indent + "- " + AuditView.time(entry) + " " + sentence(entry, completed));
+            event.notes().forEach(note -> out.line(indent + "  - " + text(note)));
+        }
+    }
+
+    private String summary() {
+        Duration length =
+                Duration.between(entries.getFirst().time(), entries.getLast().time());
+        return "From %s to %s (%s)."
+                .formatted(
+                        AuditView.time(entries.getFirst()),
+                        AuditView.time(entries.getLast()),
+                        DurationText.text(length.truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    private static String sentence(AuditEntry entry, Set<String> completed) {
+        AuditEvent event = entry.event();
+        return switch (event.kind()) {
+            case READ, CHANGE -> text(entry.user()) + " ran " + code(event.text()) + result(entry);
+            case ASSESSMENT -> "**Found:** " + text(event.text());
+            case PLAN ->
+                "Plan " + code(event.text()) + " started"
+                        + (completed.contains(event.plan()) ? "" : " and **was not completed**");
+            case STEP -> text(event.host() + ": " + event.text()) + result(entry);
+            case HOST -> text(event.host()) + ": " + code(event.text()) + result(entry);
+            case DONE -> "Plan completed";
+        };
+    }
+
+    private static String result(AuditEntry entry) {
+        String failure = entry.status() == 0 ? "" : ", **failed** with status " + entry.status();
+        return " (" + AuditView.took(entry) + ")" + failure;
+    }
+
+    /** Names and messages come from clusters and hosts, and must not become links, images or HTML. */
+    private static String text(String text) {
+        return Visible.line(text).replaceAll("[\\\\`*_\\[\\]<>&#~]", "\\\\$0");
+    }
+
+    /** A code span ends at a run of backticks as long as the one that opened it (CommonMark, section 6.1). */
+    private static String code(String text) {
+        int longest = Pattern.compile("`+")
+                .matcher(text)
+                .results()
+                .mapToInt(run -> run.group().length())
+                .max()
+                .orElse(0);
+        String fence = "`".repeat(longest + 1);
+        String padding = longest > 0 ? " " : "";
+        return fence + padding + Visible.line(text) + padding + fence;
+    }
+}

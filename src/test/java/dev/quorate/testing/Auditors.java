@@ -1,0 +1,18 @@
+package dev.quorate.testing;
+
+import dev.quorate.audit.AuditLog;
+import dev.quorate.audit.Auditor;
+import dev.quorate.session.QuorateHome;
+import java.nio.file.Path;
+import java.time.Clock;
+
+/** Auditors for tests that do not look at the time or the user. */
+public final class Auditors {
+
+    private Auditors() {}
+
+    /** Writes {@code audit.jsonl} in {@code home}. */
+    public static Auditor in(Path home) {
+        return new Auditor(new AuditLog(new QuorateHome(home).audit()), Clock.systemUTC(), "ann");
+    }
+}
