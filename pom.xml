@@ -36,7 +36,10 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <skipE2E>false</skipE2E>
-    <jvm.arguments>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.arguments>
+    <!-- Tests tagged "long" run only with scripts/test and its option for them. -->
+    <excludedGroups>long</excludedGroups>
+    <!-- Tests and the compiler run most code only a few times. On two cores the optimising compiler costs more than it saves. -->
+    <jvm.arguments>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.arguments>
   </properties>
 
   <dependencyManagement>
@@ -378,6 +381,8 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic,-requires-transitive-automatic</arg>
             <arg>-Werror</arg>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
           <parameters>true</parameters>
           <fork>true</fork>
