@@ -11,7 +11,7 @@ public record AccessFeature(SharedServices shared) implements Feature {
     @Override
     public List<CommandGroup> commands() {
         return List.of(
-                new AuthCommands(shared.sessions(), shared.connections()),
+                new AuthCommands(shared.sessions(), shared.connections(), shared.clients()),
                 new UserCommands(shared.connections()),
                 new RoleCommands(shared.connections()),
                 new AccessCommands(shared.connections()));

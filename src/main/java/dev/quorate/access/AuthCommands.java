@@ -3,21 +3,33 @@ package dev.quorate.access;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.Effect;
+import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
+import dev.quorate.command.ValueTypes;
 import dev.quorate.etcd.Access;
+import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
+import java.time.Duration;
 import java.util.List;
 
 /** {@code auth …}. */
 public final class AuthCommands implements CommandGroup {
 
+    private static final Flag<Duration> CONFIRM_WITHIN = Flag.value(
+            "confirm-within",
+            ValueTypes.DURATION,
+            Duration.ofSeconds(60),
+            "at a terminal: time to confirm before authentication is disabled again");
+    private static final Flag<Boolean> VERIFY_LOGIN = Flag.bool(
+            "verify-login", "in a script: leaves authentication disabled unless this login has the role root");
+
     private final Connections connections;
     private final AuthGuard guard;
 
-    public AuthCommands(Sessions sessions, Connections connections) {
+    public AuthCommands(Sessions sessions, Connections connections, EtcdClientFactory clients) {
         this.connections = connections;
-        this.guard = new AuthGuard(sessions);
+        this.guard = new AuthGuard(sessions, connections, clients);
     }
 
     @Override
@@ -30,10 +42,15 @@ public final class AuthCommands implements CommandGroup {
                         .details("""
                             Needs a user root, which is granted the role root if it lacks it.
 
+                                At a terminal, root's login is tried on a second connection, and authentication is disabled
+                                again if that fails or you do not confirm in time. In a script or with --yes, it is enabled
+                                at once, as by etcdctl.
+
                               user add root
                               auth enable
                               set user root
                             """)
+                        .flags(CONFIRM_WITHIN, VERIFY_LOGIN)
                         .runs(this::enable),
                 CommandSpec.named("auth disable", "Disables authentication: clients need no login")
                         .group(AccessWords.GROUP)
@@ -46,15 +63,17 @@ public final class AuthCommands implements CommandGroup {
                         .runs(this::status));
     }
 
-    private void enable(Invocation line) {
+    private void enable(Invocation line) throws InterruptedException {
         Access access = access();
-        if (RootUser.exists(access)) {
-            guard.beforeEnabling(line);
+        if (!RootUser.exists(access)) {
+            access.enable(); // etcd refuses, and says why
+        } else if (line.interactive() || line.get(VERIFY_LOGIN)) {
+            guard.enableOnTrial(line, line.get(CONFIRM_WITHIN));
+        } else {
             RootUser.giveRole(access);
+            access.enable();
         }
-        access.enable();
         line.print(new AuthSwitchView(true));
-        guard.afterEnabling(line);
     }
 
     private void disable(Invocation line) {

@@ -1,35 +1,71 @@
 package dev.quorate.access;
 
 import dev.quorate.command.Invocation;
+import dev.quorate.etcd.EtcdClientFactory;
+import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.etcd.EtcdSettings.Credentials;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Confirmation;
 import dev.quorate.guard.Risk;
-import dev.quorate.session.Login;
+import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
-import java.util.Optional;
+import dev.quorate.time.DurationText;
+import java.time.Duration;
 
 /**
- * Explains at a terminal what enabling or disabling authentication means, and asks for confirmation. Scripts are not asked, as
- * in etcdctl.
+ * Keeps an operator at a terminal from enabling or disabling authentication by mistake. Scripts are not asked, as in etcdctl.
  */
-final class AuthGuard {
+record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory clients) {
 
-    private final Sessions sessions;
-
-    AuthGuard(Sessions sessions) {
-        this.sessions = sessions;
+    /**
+     * Enables authentication with a trial login. At a terminal, it is disabled again unless the operator then confirms.
+     *
+     * @param limit how long to wait for that confirmation
+     */
+    void enableOnTrial(Invocation line, Duration limit) throws InterruptedException {
+        AuthTrial trial = new AuthTrial(clients, connections.settings());
+        if (trial.isEnabled()) {
+            return;
+        }
+        ask(line, "clients that do not log in will be refused");
+        EtcdSettings login = login(line, trial.settings());
+        RootUser.giveRole(connections.client().access());
+        trial.enable(login);
+        if (line.interactive()) {
+            keepIfConfirmed(line, limit, () -> trial.disable(login));
+        }
     }
 
-    void beforeEnabling(Invocation line) {
-        ask(
-                line,
-                "clients that do not log in will be refused; if nobody knows root's password, everyone is locked out"
-                        + " (user passwd root sets it)");
+    /** The login of the session if it has one, else root with the password that the operator types. */
+    private static EtcdSettings login(Invocation line, EtcdSettings session) {
+        if (session.credentials().isPresent() || !line.interactive()) {
+            return session;
+        }
+        String alternative = session.tls().certificate().isPresent() ? " (empty to log in by certificate)" : "";
+        String password = new String(line.readSecret("Password of root" + alternative + ": "));
+        return password.isEmpty() ? session : session.withCredentials(new Credentials(RootUser.NAME, password));
     }
 
-    /** Reminds the operator to log in, since this console is refused too until then. */
-    void afterEnabling(Invocation line) {
-        Optional<Login> login = sessions.current().login();
-        if (line.interactive() && login.isEmpty()) {
+    private void keepIfConfirmed(Invocation line, Duration limit, Runnable disable) throws InterruptedException {
+        boolean confirmed = false;
+        try {
+            line.note("authentication is enabled and the login works; check your clients now");
+            confirmed = new Confirmation(line)
+                    .within(
+                            limit,
+                            "Keep it? Without a yes it is disabled in " + DurationText.text(limit) + ". (yes/no) ");
+        } finally {
+            if (!confirmed) {
+                disable.run();
+                line.note("authentication is disabled again");
+            }
+        }
+        if (!confirmed) {
+            throw OperatorException.of(
+                    ExitCode.INTERRUPTED, "not confirmed", "for more time: auth enable --confirm-within 10m");
+        }
+        if (sessions.current().login().isEmpty()) {
             line.note("log in to continue: set user root");
         }
     }

@@ -1,15 +1,23 @@
 package dev.quorate.guard;
 
 import dev.quorate.command.Invocation;
+import dev.quorate.concurrent.Daemons;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Asks the operator to confirm a change. {@code --yes} confirms without a question. Without a terminal to ask on, the
  * change is refused.
  */
 public final class Confirmation {
+
+    private static final Duration TO_RELEASE_TERMINAL = Duration.ofMillis(500);
 
     private final Invocation line;
 
@@ -40,6 +48,23 @@ public final class Confirmation {
         line.note(risk.consequence());
         if (!agreed(risk)) {
             throw OperatorException.of(ExitCode.INTERRUPTED, refusal);
+        }
+    }
+
+    /**
+     * Whether the operator answers {@code question} with yes before {@code limit} is over. Ctrl-C and the end of the input
+     * count as no.
+     */
+    public boolean within(Duration limit, String question) throws InterruptedException {
+        FutureTask<String> answer = new FutureTask<>(() -> line.readLine(question));
+        Thread reader = Daemons.start("question", answer);
+        try {
+            return isYes(answer.get(limit.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (ExecutionException | TimeoutException e) {
+            return false;
+        } finally {
+            reader.interrupt();
+            reader.join(TO_RELEASE_TERMINAL);
         }
     }
 

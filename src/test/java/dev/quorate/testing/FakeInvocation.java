@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** A bound line whose output, notes and input are in memory, piped. */
 public final class FakeInvocation implements Invocation {
@@ -32,6 +33,7 @@ public final class FakeInvocation implements Invocation {
     private final Deque<String> typed = new ArrayDeque<>();
     private boolean interactive;
     private boolean dryRun;
+    private boolean silent;
     private boolean assumeYes;
 
     public FakeInvocation(Values values, OutputFormat format) {
@@ -60,6 +62,12 @@ public final class FakeInvocation implements Invocation {
     /** What standard input holds. */
     public FakeInvocation typing(String... lines) {
         typed.addAll(List.of(lines));
+        return this;
+    }
+
+    /** When all lines are typed, the input stays open: a question waits until it is interrupted. */
+    public FakeInvocation thenSilent() {
+        silent = true;
         return this;
     }
 
@@ -138,6 +146,9 @@ public final class FakeInvocation implements Invocation {
 
     @Override
     public String readLine(String prompt) {
+        while (silent && typed.isEmpty() && !Thread.currentThread().isInterrupted()) {
+            LockSupport.park();
+        }
         if (typed.isEmpty()) {
             throw new EndOfInputException();
         }

@@ -1,0 +1,101 @@
+package dev.quorate.access;
+
+import dev.quorate.etcd.Access;
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.etcd.EtcdClientFactory;
+import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.etcd.EtcdSettings.Credentials;
+import dev.quorate.failure.Failure;
+import dev.quorate.failure.OperatorException;
+import dev.quorate.failure.Refusal;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * Enables authentication in a way that cannot lock the operator out. etcd checks no password while authentication is
+ * disabled, and only root can disable it again. So a temporary user with the role root and a random password exists until
+ * the operator's login has worked.
+ *
+ * @param settings how the console connects while authentication is disabled
+ */
+record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
+
+    private static final String USER = "quorate-auth-trial";
+
+    /** Whether authentication is enabled. Tries a wrong login, because etcd 3.4 has no call that reports it. */
+    boolean isEnabled() {
+        try {
+            as(settings.withCredentials(randomLogin()), Access::users);
+            return false;
+        } catch (OperatorException e) {
+            if (e.failure().refusal() == Refusal.WRONG_PASSWORD) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Enables authentication, which must be disabled, and tries {@code login} on a new connection.
+     *
+     * @throws OperatorException if it fails or lacks the role root; authentication is disabled again then
+     */
+    void enable(EtcdSettings login) {
+        Credentials temporary = randomLogin();
+        try {
+            as(settings, access -> {
+                deleteUser(access);
+                access.addUser(USER, temporary.password());
+                access.grantRole(USER, RootUser.NAME);
+                access.enable();
+            });
+            as(login, access -> access.deleteUser(USER)); // only the role root may do this
+        } catch (OperatorException e) {
+            disable(settings.withCredentials(temporary));
+            throw new OperatorException(
+                    new Failure(
+                            "authentication stays disabled, because the trial login failed: "
+                                    + e.failure().what(),
+                            "set a password with 'user passwd root', and log in with it",
+                            e.failure().exitCode()),
+                    e);
+        }
+    }
+
+    /** Disables authentication again, also after Ctrl-C. */
+    void disable(EtcdSettings login) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            as(login, Access::disable);
+            as(settings, AuthTrial::deleteUser);
+        } catch (OperatorException e) {
+            throw new OperatorException(
+                    new Failure(
+                            "authentication may still be enabled: "
+                                    + e.failure().what(),
+                            "run 'auth disable --user root'; if root cannot log in, run 'recover'",
+                            e.failure().exitCode()),
+                    e);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private static void deleteUser(Access access) {
+        if (access.users().names().contains(USER)) {
+            access.deleteUser(USER);
+        }
+    }
+
+    private static Credentials randomLogin() {
+        return new Credentials(USER, UUID.randomUUID().toString());
+    }
+
+    private void as(EtcdSettings login, Consumer<Access> calls) {
+        try (EtcdClient client = clients.connect(login)) {
+            calls.accept(client.access());
+        }
+    }
+}
