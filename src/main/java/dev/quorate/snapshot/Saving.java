@@ -56,13 +56,13 @@ public final class Saving {
 
     private Taken download(EtcdClient client, PartFile part, Consumer<String> note) throws InterruptedException {
         if (client.endpoints().size() == 1) {
-            return download(client, client.endpoints().getFirst(), part);
+            return download(client, client.endpoints().getFirst(), part, note);
         }
         List<SnapshotSource> sources = new SnapshotSources(client, timeouts()).answering(note);
         for (SnapshotSource source : sources) {
             note.accept("saving a snapshot from " + source.described());
             try {
-                return download(client, source.endpoint(), part);
+                return download(client, source.endpoint(), part, note);
             } catch (OperatorException e) {
                 boolean broken = e.failure().exitCode() == ExitCode.BAD_CONNECTION;
                 if (!broken || source.equals(sources.getLast())) {
@@ -75,12 +75,13 @@ public final class Saving {
         throw new IllegalStateException("no source");
     }
 
-    private Taken download(EtcdClient client, Endpoint endpoint, PartFile part) throws InterruptedException {
+    private Taken download(EtcdClient client, Endpoint endpoint, PartFile part, Consumer<String> note)
+            throws InterruptedException {
         Optional<Duration> limit = limit();
         if (limit.isEmpty()) {
-            return stream(client, endpoint, part);
+            return stream(client, endpoint, part, note);
         }
-        Reply<Taken> reply = EndpointQuery.ask(List.of(endpoint), limit.get(), one -> stream(client, one, part))
+        Reply<Taken> reply = EndpointQuery.ask(List.of(endpoint), limit.get(), one -> stream(client, one, part, note))
                 .getFirst();
         reply.failure().ifPresent(failure -> {
             throw new OperatorException(failure.hint() == null ? failure.withHint(TAKES_LONGER) : failure);
@@ -88,9 +89,11 @@ public final class Saving {
         return reply.value().orElseThrow();
     }
 
-    private static Taken stream(EtcdClient client, Endpoint endpoint, PartFile part) {
+    private static Taken stream(EtcdClient client, Endpoint endpoint, PartFile part, Consumer<String> note) {
         try {
-            return new Taken(endpoint, client.maintenance().snapshot(endpoint, part));
+            return new Taken(
+                    endpoint,
+                    client.maintenance().snapshot(endpoint, new DownloadProgress(part, note, System::nanoTime)));
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(part.path(), e);
         }

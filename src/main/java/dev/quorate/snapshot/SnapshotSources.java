@@ -8,11 +8,13 @@ import dev.quorate.etcd.EtcdSettings.Timeouts;
 import dev.quorate.etcd.Member;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.health.MemberHashes;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,7 +54,24 @@ final class SnapshotSources {
         for (Reply<EndpointStatus> reply : replies) {
             reply.failure().ifPresent(failure -> note.accept("skipping " + reply.endpoint() + ": " + failure.what()));
         }
-        return SnapshotSource.ranked(sources(answers));
+        return SnapshotSource.ranked(consistent(sources(answers), note));
+    }
+
+    /** Leaves out members whose data differs from that of the majority. Without a majority, any snapshot is better than none. */
+    private List<SnapshotSource> consistent(List<SnapshotSource> sources, Consumer<String> note)
+            throws InterruptedException {
+        Map<Endpoint, EndpointStatus> members = new LinkedHashMap<>();
+        sources.forEach(source -> members.put(source.endpoint(), source.status()));
+        MemberHashes hashes = MemberHashes.of(client, members, timeouts.command());
+        List<Endpoint> outvoted = hashes.outvoted();
+        outvoted.forEach(
+                endpoint -> note.accept("skipping " + endpoint + ": its data differs from that of the majority"));
+        if (hashes.differ()) {
+            note.accept("warning: members have different data at revision " + hashes.revision() + "; run recover");
+        }
+        return sources.stream()
+                .filter(source -> !outvoted.contains(source.endpoint()))
+                .toList();
     }
 
     private List<Reply<EndpointStatus>> replies() throws InterruptedException {

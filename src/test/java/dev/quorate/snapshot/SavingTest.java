@@ -76,6 +76,29 @@ class SavingTest {
     }
 
     @Test
+    void skipsAMemberWhoseDataDiffersFromThatOfTheMajority() throws Exception {
+        cluster.answering("m1", 1, 1, 100)
+                .answering("m2", 2, 1, 98)
+                .answering("m3", 3, 1, 99)
+                .hashing("m3", 7)
+                .snapshot("m2", SavingTest::whole);
+
+        assertThat(save().endpoint().text()).isEqualTo("m2");
+        assertThat(notes).contains("skipping m3: its data differs from that of the majority");
+    }
+
+    @Test
+    void savesWithAWarningIfNoHashHasAMajority() throws Exception {
+        cluster.answering("m1", 1, 1, 100)
+                .answering("m3", 3, 1, 99)
+                .hashing("m3", 7)
+                .snapshot("m3", SavingTest::whole);
+
+        assertThat(save().endpoint().text()).isEqualTo("m3");
+        assertThat(notes).anyMatch(note -> note.startsWith("warning: members have different data"));
+    }
+
+    @Test
     void passesOverADeadMemberAndSaysSo() throws Exception {
         cluster.answering("m1", 1, 1, 100).answering("m3", 3, 1, 100).snapshot("m3", SavingTest::whole);
 

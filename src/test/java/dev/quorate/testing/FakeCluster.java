@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ public final class FakeCluster extends UnforeseenCalls {
 
     private final List<Endpoint> endpoints;
     private final List<Member> members = new ArrayList<>();
+    private final Map<String, Integer> hashes = new HashMap<>();
     private final Map<Endpoint, EndpointStatus> answers = new LinkedHashMap<>();
     private final List<Endpoint> frozen = new ArrayList<>();
     private final List<Endpoint> holes = new ArrayList<>();
@@ -189,6 +191,12 @@ public final class FakeCluster extends UnforeseenCalls {
         return this;
     }
 
+    /** Gives the member at {@code endpoint} other data than the rest, whose hash is 0. */
+    public FakeCluster hashing(String endpoint, int hash) {
+        hashes.put(endpoint, hash);
+        return this;
+    }
+
     @Override
     public List<Endpoint> endpoints() {
         return endpoints;
@@ -271,7 +279,7 @@ public final class FakeCluster extends UnforeseenCalls {
 
             @Override
             public HashKv hashKv(Endpoint endpoint, long revision) {
-                throw unforeseen();
+                return new HashKv(status(endpoint).header(), hashes.getOrDefault(endpoint.text(), 0), -1, revision);
             }
 
             @Override

@@ -1,0 +1,76 @@
+package dev.quorate.health;
+
+import dev.quorate.etcd.Endpoint;
+import dev.quorate.etcd.EndpointStatus;
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.etcd.HashKv;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.Reply;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The hashes of the members' key history at one revision. Hashes are comparable only between members of one cluster that
+ * have compacted the same revision, so the largest such group is kept.
+ *
+ * @param hashes of the members that can be compared, each member once
+ */
+public record MemberHashes(long revision, Map<Endpoint, Integer> hashes) {
+
+    public static final MemberHashes NONE = new MemberHashes(0, Map.of());
+
+    /**
+     * Asks the members for their hash at the newest revision that all of them have. Each reads its whole database for it.
+     *
+     * @param deadline members that fail or take longer are left out
+     */
+    public static MemberHashes of(EtcdClient client, Map<Endpoint, EndpointStatus> members, Duration deadline)
+            throws InterruptedException {
+        Map<Long, Endpoint> endpoints = new LinkedHashMap<>();
+        members.forEach(
+                (endpoint, status) -> endpoints.putIfAbsent(status.header().memberId(), endpoint));
+        if (endpoints.size() < 2) {
+            return NONE;
+        }
+        long revision = members.values().stream()
+                .mapToLong(status -> status.header().revision())
+                .min()
+                .orElseThrow();
+        List<Reply<HashKv>> replies = EndpointQuery.ask(
+                List.copyOf(endpoints.values()),
+                deadline,
+                endpoint -> client.maintenance().hashKv(endpoint, revision));
+        return new MemberHashes(revision, comparable(replies));
+    }
+
+    private static Map<Endpoint, Integer> comparable(List<Reply<HashKv>> replies) {
+        record Group(long cluster, long compacted) {}
+        Map<Group, Map<Endpoint, Integer>> groups = new LinkedHashMap<>();
+        for (Reply<HashKv> reply : replies) {
+            reply.value()
+                    .ifPresent(hash -> groups.computeIfAbsent(
+                                    new Group(hash.header().clusterId(), hash.compactRevision()),
+                                    _ -> new LinkedHashMap<>())
+                            .put(reply.endpoint(), hash.hash()));
+        }
+        return groups.values().stream().max(Comparator.comparingInt(Map::size)).orElse(Map.of());
+    }
+
+    /** Whether any two members have different data. */
+    public boolean differ() {
+        return hashes.values().stream().distinct().count() > 1;
+    }
+
+    /** The members whose hash differs from that of the majority; empty if no hash has a majority. */
+    public List<Endpoint> outvoted() {
+        List<Endpoint> minority = hashes.entrySet().stream()
+                .filter(member -> 2 * Collections.frequency(hashes.values(), member.getValue()) <= hashes.size())
+                .map(Map.Entry::getKey)
+                .toList();
+        return minority.size() == hashes.size() ? List.of() : minority;
+    }
+}
