@@ -162,6 +162,8 @@ _quorate_at() { # what may stand at a place among the command words
         words=(enable disable status)
         ;;
     'auth enable')
+        flags=(--confirm-within --verify-login)
+        kinds=('--confirm-within=')
         ;;
     'auth disable')
         ;;
@@ -360,7 +362,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--prefix=live' '--dest-prefix=live' '--rev=' '--max-txn-ops=' '--dest-cert=file' '--dest-key=file' '--dest-cacert=file' '--dest-user=' '--dest-password=' '1=')
         ;;
     snapshot)
-        words=(save status verify restore inspect ls get diff put-back list prune)
+        words=(save status verify restore hashkv drill inspect ls get diff put-back list prune)
         ;;
     'snapshot save')
         kinds=('1=live')
@@ -374,6 +376,13 @@ _quorate_at() { # what may stand at a place among the command words
     'snapshot restore')
         flags=(--data-dir --wal-dir --name --initial-cluster --initial-cluster-token --initial-advertise-peer-urls --skip-hash-check --bump-revision --mark-compacted --initial-memory-map-size)
         kinds=('--data-dir=directory' '--wal-dir=directory' '--name=' '--initial-cluster=' '--initial-cluster-token=' '--initial-advertise-peer-urls=' '--bump-revision=' '--initial-memory-map-size=' '1=live')
+        ;;
+    'snapshot hashkv')
+        flags=(--rev)
+        kinds=('--rev=' '1=live')
+        ;;
+    'snapshot drill')
+        kinds=('1=live')
         ;;
     'snapshot inspect')
         kinds=('1=live')

@@ -42,10 +42,12 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
      */
     void enable(EtcdSettings login) {
         Credentials temporary = randomLogin();
+        as(settings, access -> {
+            deleteUser(access);
+            access.addUser(USER, temporary.password());
+        });
         try {
             as(settings, access -> {
-                deleteUser(access);
-                access.addUser(USER, temporary.password());
                 access.grantRole(USER, RootUser.NAME);
                 access.enable();
             });

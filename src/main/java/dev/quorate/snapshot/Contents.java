@@ -4,6 +4,7 @@ import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.snapshot.bolt.BoltDatabase;
 import dev.quorate.snapshot.bolt.DamagedException;
 import dev.quorate.snapshot.bolt.Slice;
+import dev.quorate.snapshot.store.StoredKeys;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
@@ -12,11 +13,6 @@ import java.util.zip.CRC32C;
  * in order, the revision of the newest key, the number of entries in all buckets, and the number of live keys.
  */
 final class Contents implements BoltDatabase.Visitor {
-
-    private static final int REVISION_BYTES = 17;
-
-    /** Marks a deleted key: the byte after the revision in the entry's key. */
-    private static final byte TOMBSTONE = 't';
 
     private static final int LONGEST_VERSION = 40;
 
@@ -55,11 +51,8 @@ final class Contents implements BoltDatabase.Visitor {
     }
 
     private void change(Slice key, Slice value) throws DamagedException {
-        if (key.length() < REVISION_BYTES) {
-            throw new DamagedException("has a key without a revision");
-        }
-        revision = key.number();
-        live.change(value, key.length() > REVISION_BYTES && key.at(REVISION_BYTES) == TOMBSTONE);
+        revision = StoredKeys.revisionOf(key);
+        live.change(value, StoredKeys.isDeletion(key));
     }
 
     /** Rejects the bbolt databases of other programs, such as Consul, containerd and Vault. */

@@ -9,10 +9,9 @@ import dev.quorate.session.Connections;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Sessions;
 import dev.quorate.snapshot.bolt.BoltDatabase;
-import dev.quorate.snapshot.bolt.DamagedException;
-import dev.quorate.snapshot.bolt.Slice;
 import dev.quorate.snapshot.store.StoredCluster;
 import dev.quorate.snapshot.store.StoredClusterReader;
+import dev.quorate.snapshot.store.StoredRevisions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -41,28 +40,11 @@ public final class ManifestWriter {
             return SnapshotFaults.reading(file.path(), () -> {
                 try (BoltDatabase database = file.open()) {
                     StoredClusterReader cluster = new StoredClusterReader();
-                    LastRevision last = new LastRevision();
-                    database.skim("key", BoltDatabase.Visitor.all(cluster, last));
-                    return new Facts(cluster.cluster(), last.revision);
+                    StoredRevisions revisions = new StoredRevisions();
+                    database.skim("key", BoltDatabase.Visitor.all(cluster, revisions));
+                    return new Facts(cluster.cluster(), revisions.current());
                 }
             });
-        }
-    }
-
-    private static final class LastRevision implements BoltDatabase.Visitor {
-        private boolean amongKeys;
-        private long revision;
-
-        @Override
-        public void bucket(Slice name) {
-            amongKeys = name.is("key");
-        }
-
-        @Override
-        public void entry(Slice key, Slice value) throws DamagedException {
-            if (amongKeys && key.length() >= Long.BYTES) {
-                revision = key.number();
-            }
         }
     }
 

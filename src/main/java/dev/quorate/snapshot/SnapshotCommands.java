@@ -30,8 +30,7 @@ public final class SnapshotCommands implements CommandGroup {
     private final SnapshotFolder folder;
     private final Supplier<Restoring> restoring;
 
-    public SnapshotCommands(
-            Saving saving, ManifestWriter manifests, SnapshotFolder folder, Supplier<Restoring> restoring) {
+    SnapshotCommands(Saving saving, ManifestWriter manifests, SnapshotFolder folder, Supplier<Restoring> restoring) {
         this.saving = saving;
         this.manifests = manifests;
         this.folder = folder;
@@ -44,9 +43,10 @@ public final class SnapshotCommands implements CommandGroup {
                 command("snapshot save", "Saves a snapshot of a member's data to a file")
                         .answeredByMembers()
                         .details("""
-                                With several endpoints, a healthy follower is used. The file appears only when it is complete and
-                                verified; until then the data is in FILE.part, which is removed if anything fails. FILE.json
-                                describes the cluster it was taken from.
+                                With several endpoints, the members' hashes are compared first, and the most advanced healthy
+                                follower is used; @etcd2 before the command chooses a member. The file appears only when it is
+                                complete and verified; until then the data is in FILE.part, which is removed if anything fails.
+                                FILE.json describes the cluster it was taken from.
 
                               snapshot save backup.db
                             """)

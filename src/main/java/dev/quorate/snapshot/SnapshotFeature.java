@@ -27,6 +27,8 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                         new ManifestWriter(shared.sessions(), shared.connections(), shared.clock()),
                         folder(),
                         this::restoring),
+                new SnapshotCheckCommands(
+                        folder(), () -> new RestoreDrill(restoring(), shared.clients(), shared.home(), shared.clock())),
                 new SnapshotContentCommands(folder()),
                 new SnapshotChangeCommands(
                         shared.connections(), new KeyRestore(shared.connections(), journal), folder()),

@@ -1,8 +1,12 @@
 package dev.quorate.snapshot;
 
 import dev.quorate.etcd.EtcdVersion;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.snapshot.bolt.BoltDatabase;
 import dev.quorate.snapshot.bolt.DamagedException;
+import dev.quorate.snapshot.store.HistoryHash;
+import dev.quorate.snapshot.store.StoredRevisions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -34,6 +38,31 @@ record SnapshotFile(Path path) {
                 database.walk(contents);
                 contents.requireEtcd();
                 return new Inspection(contents.status(database.size()), database.pages(), contents.clusterVersion());
+            }
+        });
+    }
+
+    /**
+     * Hashes the key history up to {@code revision}, or all of it for 0.
+     *
+     * @throws OperatorException if the revision is compacted or in the future
+     */
+    HistoryHash historyHash(long revision) {
+        return SnapshotFaults.reading(path, () -> {
+            try (BoltDatabase database = open()) {
+                Contents contents = new Contents();
+                StoredRevisions stored = new StoredRevisions();
+                database.skim("key", BoltDatabase.Visitor.all(contents, stored));
+                contents.requireEtcd();
+                long first = Math.max(1, stored.compacted());
+                long wanted = revision == 0 ? stored.current() : revision;
+                if (wanted < first || wanted > stored.current()) {
+                    throw OperatorException.of(
+                            ExitCode.ERROR,
+                            path + " has no revision " + wanted,
+                            "choose one from " + first + " to " + stored.current());
+                }
+                return HistoryHash.of(database, wanted, stored.compacted());
             }
         });
     }

@@ -271,7 +271,7 @@ public final class FakeCluster extends UnforeseenCalls {
 
     @Override
     public Maintenance maintenance() {
-        return new Maintenance() {
+        return new UnforeseenMaintenance() {
             @Override
             public EndpointStatus status(Endpoint endpoint) {
                 return answer(endpoint);
@@ -285,16 +285,6 @@ public final class FakeCluster extends UnforeseenCalls {
             @Override
             public AlarmList alarms() {
                 return new AlarmList(new ResponseHeader(CLUSTER, 0, 9, 3), alarms);
-            }
-
-            @Override
-            public AlarmList disarm(Alarm alarm) {
-                throw unforeseen();
-            }
-
-            @Override
-            public ResponseHeader defragment(Endpoint endpoint) {
-                throw unforeseen();
             }
 
             @Override
@@ -316,11 +306,6 @@ public final class FakeCluster extends UnforeseenCalls {
                 }
                 sent.sendTo(sink);
                 return "";
-            }
-
-            @Override
-            public Downgraded downgrade(DowngradeAction action, String version) {
-                throw unforeseen();
             }
         };
     }

@@ -1,10 +1,14 @@
 package dev.quorate.testing;
 
 import dev.quorate.etcd.Access;
+import dev.quorate.etcd.Alarm;
+import dev.quorate.etcd.AlarmList;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.Keys;
 import dev.quorate.etcd.Leases;
+import dev.quorate.etcd.Maintenance;
+import dev.quorate.etcd.ResponseHeader;
 import dev.quorate.etcd.Watches;
 
 /** What no test expects a fake cluster to be asked. */
@@ -37,5 +41,24 @@ abstract class UnforeseenCalls implements EtcdClient {
     @Override
     public String metrics(Endpoint endpoint) {
         throw unforeseen();
+    }
+
+    /** The maintenance calls that no fake answers. */
+    abstract static class UnforeseenMaintenance implements Maintenance {
+
+        @Override
+        public AlarmList disarm(Alarm alarm) {
+            throw unforeseen();
+        }
+
+        @Override
+        public ResponseHeader defragment(Endpoint endpoint) {
+            throw unforeseen();
+        }
+
+        @Override
+        public Downgraded downgrade(DowngradeAction action, String version) {
+            throw unforeseen();
+        }
     }
 }

@@ -43,19 +43,29 @@ public final class StoredKeys implements BoltDatabase.Visitor {
         if (!amongKeys) {
             return;
         }
-        if (key.length() < REVISION_BYTES) {
-            throw new DamagedException("has a key without a revision");
-        }
-        revision = key.number();
+        revision = revisionOf(key);
         Bytes name = StoredMessage.of(value).bytes(1);
         if (!range.contains(name)) {
             return;
         }
-        if (key.length() > REVISION_BYTES && key.at(REVISION_BYTES) == TOMBSTONE) {
+        if (isDeletion(key)) {
             keys.remove(name);
         } else {
             keys.put(name, new StoredKey(name, database.position(value), value.length()));
         }
+    }
+
+    /** The revision in the key of an entry of the bucket {@code key}. */
+    public static long revisionOf(Slice key) throws DamagedException {
+        if (key.length() < REVISION_BYTES) {
+            throw new DamagedException("has a key without a revision");
+        }
+        return key.number();
+    }
+
+    /** Whether the entry with this key records a deletion. */
+    public static boolean isDeletion(Slice key) {
+        return key.length() > REVISION_BYTES && key.at(REVISION_BYTES) == TOMBSTONE;
     }
 
     /** The newest revision of the database. */
