@@ -6,7 +6,7 @@ _quorate_at() { # what may stand at a place among the command words
     words=() also=() flags=() kinds=()
     case $1 in
     '')
-        words=(connect use context protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect member move-leader auth user role access cluster quorum status doctor top endpoint alarm downgrade check make-mirror snapshot recover runbook tree defrag space pki host audit sandbox history help options version completion wait assert record every run exit)
+        words=(connect use context protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host audit sandbox history help options version completion wait assert record every run exit)
         also=(compact)
         flags=(--command --set --keep-going --echo --version)
         kinds=('--command=' '-c=' '--set=')
@@ -307,6 +307,44 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     status)
         ;;
+    recover)
+        words=(member collect restore force-new-cluster auth certificates timeline)
+        also=(assess)
+        flags=(--file --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
+    'recover member')
+        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
+        ;;
+    'recover collect')
+        flags=(--file --sudo-password-file --sudo-password-env --to)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
+        ;;
+    'recover restore')
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
+        ;;
+    'recover force-new-cluster')
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
+    'recover auth')
+        flags=(--file --passphrase-file --passphrase-env --new-password-file --new-password-env)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--new-password-file=file' '--new-password-env=' '1=live')
+        ;;
+    'recover certificates')
+        flags=(--file --new-ca --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
+    'recover timeline')
+        flags=(--since --all --file)
+        kinds=('--since=' '--file=file' '1=live')
+        ;;
+    'recover assess')
+        flags=(--file --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
     doctor)
         flags=(--period)
         kinds=('--period=')
@@ -408,32 +446,6 @@ _quorate_at() { # what may stand at a place among the command words
     'snapshot prune')
         flags=(--keep --within)
         kinds=('--keep=' '--within=' '1=directory')
-        ;;
-    recover)
-        words=(collect restore force-new-cluster timeline)
-        also=(assess)
-        flags=(--file --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
-        ;;
-    'recover collect')
-        flags=(--file --sudo-password-file --sudo-password-env --to)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
-        ;;
-    'recover restore')
-        flags=(--file --without --bump-revision --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--without=live' '--bump-revision=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
-        ;;
-    'recover force-new-cluster')
-        flags=(--file --without --bump-revision --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--without=live' '--bump-revision=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
-        ;;
-    'recover timeline')
-        flags=(--since --all --file)
-        kinds=('--since=' '--file=file' '1=live')
-        ;;
-    'recover assess')
-        flags=(--file --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     runbook)
         kinds=('1=')

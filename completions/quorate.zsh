@@ -6,7 +6,7 @@ _quorate_at() { # what may stand at a place among the command words
     next=() also=() flags=() kinds=()
     case $1 in
     '')
-        next=('connect:Connects to a cluster and checks that it answers' 'use:Switches to a saved context, now and at later starts' 'context:list, current, show, explain, save, delete' 'protect:Protects a context: changes need confirmation, and scripts cannot make any' 'unprotect:Removes the protection of a context' 'unlock:Allows this console to change the protected context for a while' 'set:Changes a setting until the console ends' 'unset:Resets what set changed' 'get:Gets a key or a range of keys' 'put:Puts a key into the store' 'del:Deletes a key or a range of keys' 'txn:Runs requests as one transaction' 'compaction:Compacts the history up to a revision' 'edit:Changes the value of a key in an editor' 'kv:history, diff, revert' 'watch:Watches keys and prints every change' 'lease:grant, revoke, timetolive, list, keep-alive' 'lock:Holds a lock, until interrupted or while a command runs' 'elect:Stands for election and leads until interrupted, or shows who leads' 'member:list, add, remove, update, promote, replace' 'move-leader:Transfers leadership to another member' 'auth:enable, disable, status' 'user:add, delete, get, list, passwd, grant-role, revoke-role' 'role:add, delete, get, list, grant-permission, revoke-permission' 'access:can' 'cluster:init, list, show, lint, import, export, adopt, plan, up, drift, restart, down, grow, shrink, migrate, upgrade, downgrade' 'quorum:table' 'status:Shows every member of the cluster and whether there is a quorum' 'doctor:Finds what is wrong with the cluster, and says what to do about it' 'top:Shows live what the members are doing' 'endpoint:status, health, hashkv' 'alarm:list, disarm' 'downgrade:validate, enable, cancel' 'check:perf, datascale' 'make-mirror:Copies keys to another cluster and keeps them up to date' 'snapshot:save, status, verify, restore, hashkv, drill, inspect, ls, get, diff, put-back, list, prune' 'recover:Finds out what is wrong with a broken cluster, and how to repair it' 'runbook:Explains a disaster and what to do about it' 'tree:Shows the keys below a prefix as a tree, with their number and size' 'defrag:Defragments databases, which returns free space to the file system' 'space:Shows how full the databases are, and what fills them' 'pki:init, unlock, lock, revoke, crl, issue, request, renew, import, export, list, expiring, show, verify, lint, rotate-ca' 'host:facts, exec, logs, trust, copy-key' 'audit:show, verify' 'sandbox:up, down, status, start, stop, kill, pause, resume' 'history:Lists the lines typed for this cluster' 'help:Shows the groups of commands, a group, or a command' 'options:Lists the options that every line takes' 'version:Prints the compatible etcdctl version and the API version' 'completion:Prints a completion script for a shell' 'wait:Waits until a condition holds, and fails if it does not in time' 'assert:Fails if a condition does not hold, which ends a script' 'record:start, stop' 'every:Runs a line repeatedly and marks what has changed' 'run:Runs the lines of a file' 'exit:Leaves the console, or ends the script')
+        next=('connect:Connects to a cluster and checks that it answers' 'use:Switches to a saved context, now and at later starts' 'context:list, current, show, explain, save, delete' 'protect:Protects a context: changes need confirmation, and scripts cannot make any' 'unprotect:Removes the protection of a context' 'unlock:Allows this console to change the protected context for a while' 'set:Changes a setting until the console ends' 'unset:Resets what set changed' 'get:Gets a key or a range of keys' 'put:Puts a key into the store' 'del:Deletes a key or a range of keys' 'txn:Runs requests as one transaction' 'compaction:Compacts the history up to a revision' 'edit:Changes the value of a key in an editor' 'kv:history, diff, revert' 'watch:Watches keys and prints every change' 'lease:grant, revoke, timetolive, list, keep-alive' 'lock:Holds a lock, until interrupted or while a command runs' 'elect:Stands for election and leads until interrupted, or shows who leads' 'member:list, add, remove, update, promote, replace' 'move-leader:Transfers leadership to another member' 'auth:enable, disable, status' 'user:add, delete, get, list, passwd, grant-role, revoke-role' 'role:add, delete, get, list, grant-permission, revoke-permission' 'access:can' 'cluster:init, list, show, lint, import, export, adopt, plan, up, drift, restart, down, grow, shrink, migrate, upgrade, downgrade' 'quorum:table' 'status:Shows every member of the cluster and whether there is a quorum' 'recover:Finds out what is wrong with a broken cluster, and how to repair it' 'doctor:Finds what is wrong with the cluster, and says what to do about it' 'top:Shows live what the members are doing' 'endpoint:status, health, hashkv' 'alarm:list, disarm' 'downgrade:validate, enable, cancel' 'check:perf, datascale' 'make-mirror:Copies keys to another cluster and keeps them up to date' 'snapshot:save, status, verify, restore, hashkv, drill, inspect, ls, get, diff, put-back, list, prune' 'runbook:Explains a disaster and what to do about it' 'tree:Shows the keys below a prefix as a tree, with their number and size' 'defrag:Defragments databases, which returns free space to the file system' 'space:Shows how full the databases are, and what fills them' 'pki:init, unlock, lock, revoke, crl, issue, request, renew, import, export, list, expiring, show, verify, lint, rotate-ca' 'host:facts, exec, logs, trust, copy-key' 'audit:show, verify' 'sandbox:up, down, status, start, stop, kill, pause, resume' 'history:Lists the lines typed for this cluster' 'help:Shows the groups of commands, a group, or a command' 'options:Lists the options that every line takes' 'version:Prints the compatible etcdctl version and the API version' 'completion:Prints a completion script for a shell' 'wait:Waits until a condition holds, and fails if it does not in time' 'assert:Fails if a condition does not hold, which ends a script' 'record:start, stop' 'every:Runs a line repeatedly and marks what has changed' 'run:Runs the lines of a file' 'exit:Leaves the console, or ends the script')
         also=(compact)
         flags=('--command:runs these lines, separated by ; or line ends' '--set:sets the variable $name; can be repeated' '--keep-going:continues after a failed line' '--echo:shows each line before it runs' '--version:prints the version of Quorate')
         kinds=('--command=' '-c=' '--set=')
@@ -307,6 +307,44 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     status)
         ;;
+    recover)
+        next=('member:Rebuilds a corrupt member from the majority' 'collect:Saves logs, configurations and status of a cluster in one file' 'restore:Rebuilds a cluster from a snapshot' 'force-new-cluster:Rebuilds a cluster from a surviving member' 'auth:Sets a new password for root if nobody can log in' 'certificates:Replaces expired or wrong certificates, also if the cluster is down' 'timeline:Writes what was found and done in an incident as Markdown')
+        also=(assess)
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
+    'recover member')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
+        ;;
+    'recover collect')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--to:the archive to write (default: in this directory, named after the cluster and the time)')
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
+        ;;
+    'recover restore')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--without:leaves out a member whose host is gone' '--host:puts a member whose host is gone on a new host; the cluster file follows' '--bump-revision:amount to add to the newest revision, so that clients notice that the data was replaced; 0 for none' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
+        ;;
+    'recover force-new-cluster')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--without:leaves out a member whose host is gone' '--host:puts a member whose host is gone on a new host; the cluster file follows' '--bump-revision:amount to add to the newest revision, so that clients notice that the data was replaced; 0 for none' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
+    'recover auth')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--new-password-file:takes the new password from the first line of this file' '--new-password-env:takes the new password from this variable')
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--new-password-file=file' '--new-password-env=' '1=live')
+        ;;
+    'recover certificates')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--new-ca:creates a new CA if the key of the old one is lost; all clients then need new certificates' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
+    'recover timeline')
+        flags=('--since:how far to go back: 2h, 7d' '--all:includes lines that only read, and each command on a host' '--file:the audit log (default: audit.jsonl in quorate'\''s home directory)')
+        kinds=('--since=' '--file=file' '1=live')
+        ;;
+    'recover assess')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
     doctor)
         flags=('--period:how long to watch the members'\'' metrics')
         kinds=('--period=')
@@ -408,32 +446,6 @@ _quorate_at() { # what may stand at a place among the command words
     'snapshot prune')
         flags=('--keep:how many of the newest snapshots of each cluster stay' '--within:snapshots younger than this stay too: 7d')
         kinds=('--keep=' '--within=' '1=directory')
-        ;;
-    recover)
-        next=('collect:Saves logs, configurations and status of a cluster in one file' 'restore:Rebuilds a cluster from a snapshot' 'force-new-cluster:Rebuilds a cluster from a surviving member' 'timeline:Writes what was found and done in an incident as Markdown')
-        also=(assess)
-        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
-        ;;
-    'recover collect')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--to:the archive to write (default: in this directory, named after the cluster and the time)')
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
-        ;;
-    'recover restore')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--without:leaves out a member whose host is gone' '--bump-revision:amount to add to the newest revision, so that clients notice that the data was replaced; 0 for none' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--without=live' '--bump-revision=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
-        ;;
-    'recover force-new-cluster')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--without:leaves out a member whose host is gone' '--bump-revision:amount to add to the newest revision, so that clients notice that the data was replaced; 0 for none' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--without=live' '--bump-revision=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
-        ;;
-    'recover timeline')
-        flags=('--since:how far to go back: 2h, 7d' '--all:includes lines that only read, and each command on a host' '--file:the audit log (default: audit.jsonl in quorate'\''s home directory)')
-        kinds=('--since=' '--file=file' '1=live')
-        ;;
-    'recover assess')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     runbook)
         kinds=('1=')

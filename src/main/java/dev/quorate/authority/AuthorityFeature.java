@@ -22,7 +22,8 @@ public record AuthorityFeature(SharedServices shared) implements Feature {
                         new KnownMembers(shared.sessions(), shared.connections()),
                         shared.passphrases(),
                         this::install),
-                new RotationCommands(shared));
+                new RotationCommands(shared),
+                new CertificateRecoveryCommands(shared));
     }
 
     private void install(Invocation line) throws Exception {

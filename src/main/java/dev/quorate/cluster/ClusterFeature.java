@@ -32,6 +32,7 @@ public record ClusterFeature(SharedServices shared, SnapshotTaker snapshots) imp
                 new StatusCommands(status),
                 new ClusterCommands(choice, shared::operations, shared::passphrases, shared::clusterContexts, status),
                 new ResizeCommands(changes),
+                new RebuildCommands(changes),
                 new MigrateCommands(changes));
     }
 

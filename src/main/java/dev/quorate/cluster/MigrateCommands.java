@@ -67,7 +67,7 @@ final class MigrateCommands implements CommandGroup {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "no member to move", "for example: cluster migrate etcd1=10.0.1.1");
         }
-        return MemberMigration.of(members.stream().map(ResizeCommands::parsed).toList());
+        return MemberMigration.of(members.stream().map(NodeSpec::parse).toList());
     }
 
     private void migrate(Invocation line) throws Exception {

@@ -8,8 +8,6 @@ import dev.quorate.command.Effect;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterUp;
 import dev.quorate.operation.KnownCluster;
@@ -103,7 +101,7 @@ final class ResizeCommands implements CommandGroup {
     }
 
     private void grow(Invocation line) throws Exception {
-        NodeSpec member = parsed(line.get(NEW_MEMBER));
+        NodeSpec member = NodeSpec.parse(line.get(NEW_MEMBER));
         KnownCluster cluster = changes.choice().cluster(line);
         KnownCluster larger = cluster.spec().member(member.name()).equals(Optional.of(member))
                 ? cluster
@@ -115,14 +113,5 @@ final class ResizeCommands implements CommandGroup {
         KnownCluster cluster = changes.choice().cluster(line);
         NodeSpec member = cluster.member(line.get(MEMBER));
         changes.operations().get().run(line, cluster, new ShrinkCluster(member, changes.snapshots()));
-    }
-
-    static NodeSpec parsed(String text) {
-        int equals = text.indexOf('=');
-        if (equals < 1 || equals == text.length() - 1) {
-            throw OperatorException.of(
-                    ExitCode.BAD_ARGUMENTS, "\"" + text + "\" is not NAME=ADDRESS", "for example: etcd4=10.0.0.4");
-        }
-        return NodeSpec.of(text.substring(0, equals), text.substring(equals + 1));
     }
 }

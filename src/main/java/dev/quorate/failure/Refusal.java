@@ -11,6 +11,8 @@ public enum Refusal {
     WRONG_PASSWORD,
     /** The user is logged in but does not have this permission. */
     NOT_PERMITTED,
+    /** There is no such user: the one that the request names, or the one of the client certificate. */
+    UNKNOWN_USER,
     /** Members cannot be changed yet: not all have been connected for five seconds (etcd's {@code HealthInterval}). */
     MEMBERS_NOT_CONNECTED,
     /** Members cannot be changed yet: too few of them have started. */
@@ -25,5 +27,10 @@ public enum Refusal {
     /** The member cannot be promoted, because it is not a learner. */
     NO_LEARNER,
     /** The requested revision has been compacted. */
-    COMPACTED
+    COMPACTED;
+
+    /** Whether a request that names no user was refused because of who the client is, so that only another login helps. */
+    public boolean isAboutLogin() {
+        return this == NOT_LOGGED_IN || this == WRONG_PASSWORD || this == NOT_PERMITTED || this == UNKNOWN_USER;
+    }
 }

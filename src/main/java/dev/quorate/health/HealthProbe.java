@@ -2,6 +2,7 @@ package dev.quorate.health;
 
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.failure.Failure;
+import dev.quorate.failure.Refusal;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
 import java.time.Duration;
@@ -44,18 +45,10 @@ public final class HealthProbe {
     }
 
     private Optional<SeenHealth> refused(Failure failure) {
-        return switch (failure.refusal()) {
-            case NOT_LOGGED_IN, WRONG_PASSWORD -> Optional.of(new SeenHealth.LogIn());
-            case NOT_PERMITTED -> sessions.standing().login().map(login -> new SeenHealth.NotPermitted(login.user()));
-            case NONE,
-                    UNANSWERED,
-                    MEMBERS_NOT_CONNECTED,
-                    MEMBERS_NOT_STARTED,
-                    LEARNER_BEHIND,
-                    NO_MEMBER,
-                    NO_LEARNER,
-                    COMPACTED -> Optional.empty();
-        };
+        if (failure.refusal() == Refusal.NOT_PERMITTED) {
+            return sessions.standing().login().map(login -> new SeenHealth.NotPermitted(login.user()));
+        }
+        return failure.refusal().isAboutLogin() ? Optional.of(new SeenHealth.LogIn()) : Optional.empty();
     }
 
     private static SeenHealth summary(Optional<String> name, ProbeResult look) {

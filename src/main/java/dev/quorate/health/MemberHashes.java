@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The hashes of the members' key history at one revision. Hashes are comparable only between members of one cluster that
@@ -47,6 +48,17 @@ public record MemberHashes(long revision, Map<Endpoint, Integer> hashes) {
         return new MemberHashes(revision, comparable(replies));
     }
 
+    /** Like {@link #of(EtcdClient, Map, Duration)}, for those of {@code members} that are healthy. */
+    public static MemberHashes of(EtcdClient client, List<MemberState> members, Duration deadline)
+            throws InterruptedException {
+        Map<Endpoint, EndpointStatus> statuses = new LinkedHashMap<>();
+        members.stream()
+                .filter(MemberState::healthy)
+                .forEach(member -> statuses.put(
+                        member.endpoint().orElseThrow(), member.status().orElseThrow()));
+        return of(client, statuses, deadline);
+    }
+
     private static Map<Endpoint, Integer> comparable(List<Reply<HashKv>> replies) {
         record Group(long cluster, long compacted) {}
         Map<Group, Map<Endpoint, Integer>> groups = new LinkedHashMap<>();
@@ -72,5 +84,17 @@ public record MemberHashes(long revision, Map<Endpoint, Integer> hashes) {
                 .map(Map.Entry::getKey)
                 .toList();
         return minority.size() == hashes.size() ? List.of() : minority;
+    }
+
+    /** With the names of {@code members}: {@code hashes at revision 12: etcd1 4711, etcd2 815}. */
+    public String text(List<MemberState> members) {
+        return members.stream()
+                .flatMap(
+                        member -> member
+                                .endpoint()
+                                .map(hashes::get)
+                                .map(hash -> member.name() + " " + Integer.toUnsignedString(hash))
+                                .stream())
+                .collect(Collectors.joining(", ", "hashes at revision " + revision + ": ", ""));
     }
 }

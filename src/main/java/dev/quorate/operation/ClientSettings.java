@@ -70,7 +70,7 @@ public final class ClientSettings {
      * The CA certificate: the stored file, else the file it will be stored in. An imported certificate keeps its file
      * name, a new one is called {@code ca.crt}.
      */
-    static Path authority(ClusterSpec spec, PkiStore store) {
+    public static Path authority(ClusterSpec spec, PkiStore store) {
         if (store.hasAuthority()) {
             return store.authorityFile();
         }

@@ -314,6 +314,11 @@ public final class ClusterStages {
         return members.stream().map(layout -> layout.member().name()).toList();
     }
 
+    /** See {@link MemberSteps#restartIfSilent}. */
+    Stage restartSilent() {
+        return Stage.parallel(staying(), member -> member.restartIfSilent(cluster));
+    }
+
     /** Restarts members whose program, configuration, unit or CA has changed since they were started, one at a time. */
     public Stage restartOutdated() {
         List<JoiningMember> joining =

@@ -58,6 +58,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
                         stages.writeUnits(),
                         stages.configureFirewalls(),
                         stages.writeProfiles(),
+                        stages.restartSilent().onlyIf(!cluster.cluster().isNew()),
                         stages.startMembers(),
                         stages.moveMembers(),
                         stages.awaitHealthy(),

@@ -64,6 +64,15 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterHo
         return applied.member(name).map(member -> new NodeLayout(applied, member, host, State.NEW, true).node());
     }
 
+    /** Whether a member has another address than when the hosts matched the file last. */
+    public boolean hasNewAddresses() {
+        return AppliedFile.of(this).stream()
+                .flatMap(applied -> applied.members().stream())
+                .anyMatch(before -> spec.member(before.name())
+                        .filter(now -> !now.address().equals(before.address()))
+                        .isPresent());
+    }
+
     /** Whether the cluster has not been created yet: no member is on record as joined. */
     public boolean isNew() {
         return JoinedMembers.of(home).names().isEmpty();

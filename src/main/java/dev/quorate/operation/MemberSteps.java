@@ -1,5 +1,9 @@
 package dev.quorate.operation;
 
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.health.ClusterProbe;
+import dev.quorate.health.ClusterState;
+import dev.quorate.health.LookTime;
 import dev.quorate.plan.Change;
 import dev.quorate.plan.RememberingStep;
 import dev.quorate.plan.Step;
@@ -20,6 +24,7 @@ import dev.quorate.provision.step.member.ExpectedVotes;
 import dev.quorate.provision.step.member.MoveData;
 import dev.quorate.provision.step.member.RestartMember;
 import dev.quorate.provision.step.member.RestartRules;
+import dev.quorate.provision.step.member.RestartSilentMember;
 import dev.quorate.provision.step.member.UpdateMember;
 import dev.quorate.provision.step.member.WriteNodeConfig;
 import dev.quorate.provision.step.member.WriteUnit;
@@ -85,6 +90,32 @@ public record MemberSteps(
                         unit),
                 new RestartMember(
                         layout.withoutData().node(), causes, etcd, ExpectedVotes.NONE, RestartRules.allowing(outage)));
+    }
+
+    /**
+     * Restarts the member if it is outdated and does not answer, but only while the others are seen to have a quorum: a firewall
+     * may hide members that serve from this machine.
+     */
+    Step restartIfSilent(OperationContext cluster) {
+        return new RestartSilentMember(layout.node(), cluster.etcd(List.of(layout)), () -> {
+            for (RestartCause cause : restartCauses()) {
+                if (cause.look() instanceof StepState.Needed outdated) {
+                    return servesWithoutIt(cluster.etcd()) ? outdated : StepState.done();
+                }
+            }
+            return StepState.done();
+        });
+    }
+
+    private boolean servesWithoutIt(RunningCluster cluster) throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            return ClusterProbe.look(client, LookTime.within(cluster.settings().timeouts()))
+                            instanceof ClusterState state
+                    && state.votes().present()
+                    && state.members().stream()
+                            .noneMatch(member -> member.healthy()
+                                    && member.name().equals(layout.member().name()));
+        }
     }
 
     /**

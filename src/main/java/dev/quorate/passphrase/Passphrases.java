@@ -69,7 +69,7 @@ public final class Passphrases {
 
     /** A new passphrase, which must be typed twice unless the command gives it. */
     public Passphrase chosen(Invocation line, String what) {
-        Passphrase chosen = given(line).orElseGet(() -> typedTwice(line, what));
+        Passphrase chosen = given(line).orElseGet(() -> Passphrase.of(typedTwice(line, "passphrase", what)));
         if (chosen.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT, "the passphrase is empty", "type one, or do not encrypt the key");
@@ -77,14 +77,27 @@ public final class Passphrases {
         return chosen;
     }
 
-    private static Passphrase typedTwice(Invocation line, String what) {
-        char[] first = line.readSecret("New passphrase of " + what + ": ");
+    /** A new password of {@code user}, which must be typed twice unless {@link NewPasswordFlags} give it. */
+    public String newPassword(Invocation line, String user) {
+        char[] password = SecretFlags.NEW_PASSWORD
+                .of(line, environment)
+                .map(SecretFlags.Given::secret)
+                .orElseGet(() -> typedTwice(line, "password", user));
+        if (password.length == 0) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT, "the password is empty", "type one; nothing was changed");
+        }
+        return new String(password);
+    }
+
+    private static char[] typedTwice(Invocation line, String kind, String what) {
+        char[] first = line.readSecret("New " + kind + " of " + what + ": ");
         char[] second = line.readSecret("Again: ");
         if (!Arrays.equals(first, second)) {
             throw OperatorException.of(
-                    ExitCode.INVALID_INPUT, "the two passphrases differ", "type the same twice; nothing was changed");
+                    ExitCode.INVALID_INPUT, "the two " + kind + "s differ", "type the same twice; nothing was changed");
         }
-        return Passphrase.of(first);
+        return first;
     }
 
     private Optional<Passphrase> given(Invocation line) {

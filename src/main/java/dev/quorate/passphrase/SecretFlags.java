@@ -17,6 +17,8 @@ record SecretFlags(String what, Flag<Optional<Path>> file, Flag<Optional<String>
 
     static final SecretFlags PASSPHRASE =
             new SecretFlags("passphrase", PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT);
+    static final SecretFlags NEW_PASSWORD =
+            new SecretFlags("new password", NewPasswordFlags.FILE, NewPasswordFlags.ENVIRONMENT);
     static final SecretFlags SUDO = new SecretFlags("sudo password", SudoFlags.FILE, SudoFlags.ENVIRONMENT);
 
     /** A secret and where it was read from. */

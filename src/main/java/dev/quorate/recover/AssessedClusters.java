@@ -5,6 +5,7 @@ import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
@@ -49,42 +50,39 @@ final class AssessedClusters {
         this.operations = operations;
     }
 
+    /**
+     * Makes a new connection: that of the session may be older than the problem. Without one, as when the password is refused or
+     * the certificates are not on this machine, the hosts still say much.
+     */
     <T> T with(Invocation line, Work<T> work) throws InterruptedException {
         Optional<KnownCluster> known = known(line);
-        Session session = sessions.current();
-        if (known.isEmpty() || isInUse(known.get())) {
-            String scope = known.map(this::scope).orElse("");
-            return work.on(new AssessedCluster(
-                    session.shownName(),
-                    scope,
-                    known,
-                    Optional.of(connections.client()),
-                    Optional.empty(),
-                    session.etcd()));
-        }
-        return with(known.get(), work);
-    }
-
-    /** Without a connection, as when its certificates are not on this machine, the hosts still say much. */
-    private <T> T with(KnownCluster cluster, Work<T> work) throws InterruptedException {
-        String name = cluster.spec().name();
+        Optional<KnownCluster> other = known.filter(cluster -> !isInUse(cluster));
+        String name = other.map(cluster -> cluster.spec().name())
+                .orElse(sessions.current().shownName());
+        String scope = known.map(this::scope).orElse("");
         EtcdSettings settings;
         EtcdClient client;
         try {
-            settings = operations.get().connection(cluster);
+            settings = other.map(cluster -> operations
+                            .get()
+                            .connection(cluster)
+                            .withTimeouts(sessions.current().etcd().timeouts()))
+                    .orElseGet(connections::settings);
             client = clients.connect(settings);
         } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED || e.failure().exitCode() == ExitCode.BAD_ARGUMENTS) {
+                throw e;
+            }
             return work.on(new AssessedCluster(
                     name,
-                    scope(cluster),
-                    Optional.of(cluster),
+                    scope,
+                    known,
                     Optional.empty(),
                     Optional.of(e.failure()),
                     sessions.current().etcd()));
         }
         try (client) {
-            return work.on(new AssessedCluster(
-                    name, scope(cluster), Optional.of(cluster), Optional.of(client), Optional.empty(), settings));
+            return work.on(new AssessedCluster(name, scope, known, Optional.of(client), Optional.empty(), settings));
         }
     }
 
@@ -118,6 +116,9 @@ final class AssessedClusters {
         if (!file.toAbsolutePath().equals(cluster.home().file().toAbsolutePath())) {
             return " --file " + Quoting.of(file.toString());
         }
-        return isInUse(cluster) ? "" : " " + cluster.spec().name();
+        // With --context, the cluster is in use for this line only.
+        boolean standing =
+                sessions.standing().cluster().equals(Optional.of(cluster.spec().name()));
+        return standing ? "" : " " + cluster.spec().name();
     }
 }

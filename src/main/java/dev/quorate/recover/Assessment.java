@@ -6,7 +6,7 @@ import java.util.List;
  * What is wrong with a cluster, and what to do.
  *
  * @param reasons the facts it follows from, besides the condition of each member
- * @param advice the recommended command first, then the alternatives; empty for a healthy cluster
+ * @param advice the recommended command first, then the alternatives; empty if there is nothing to do
  */
 record Assessment(ClusterEvidence evidence, ClusterCondition condition, List<String> reasons, List<Advice> advice) {
 

@@ -1,17 +1,13 @@
 package dev.quorate.recover;
 
-import dev.quorate.etcd.Alarm;
 import dev.quorate.etcd.KnownLogLine;
 import dev.quorate.failure.Failure;
 import dev.quorate.health.ClusterState;
 import dev.quorate.recover.EndpointEvidence.Identity;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Judges the evidence. What keeps the other members from working together comes first: two clusters, a refused user, expired
@@ -41,19 +37,16 @@ final class Assessor {
     private Assessment assess() {
         return split().or(this::lockedOut)
                 .or(this::expired)
-                .or(() -> evidence.quorum() ? Optional.of(serving()) : Optional.empty())
+                .or(this::rejected)
+                .or(this::serving)
                 .orElseGet(() -> new LostQuorum(evidence, members).assess());
     }
 
     private Optional<Assessment> split() {
-        Map<Long, List<Identity>> clusters = evidence.endpoints().stream()
-                .flatMap(endpoint -> endpoint.cluster().stream())
-                .collect(Collectors.groupingBy(Identity::clusterId, LinkedHashMap::new, Collectors.toList()));
-        if (clusters.size() < 2) {
+        List<List<Identity>> sides = sides();
+        if (sides.size() < 2) {
             return Optional.empty();
         }
-        List<List<Identity>> sides =
-                clusters.values().stream().sorted(KEPT_FIRST).toList();
         List<String> reasons = sides.stream()
                 .map(side -> "cluster %x: %s, revision %d"
                         .formatted(side.getFirst().clusterId(), String.join(", ", names(side)), revision(side)))
@@ -61,15 +54,29 @@ final class Assessor {
         List<Advice> advice = sides.stream()
                 .skip(1)
                 .flatMap(side -> names(side).stream())
-                .map(name -> new Advice(
-                        members.replace(name),
-                        "data that only " + name + " has is moved aside on its host; check it first" + members.needs()))
+                .map(members::rebuild)
                 .toList();
         return Optional.of(new Assessment(evidence, ClusterCondition.SPLIT, reasons, advice));
     }
 
+    /** The members that answer, by cluster. Those without a leader fit several, so they are assigned last. */
+    private List<List<Identity>> sides() {
+        List<List<Identity>> sides = new ArrayList<>();
+        List<Identity> all = evidence.endpoints().stream()
+                .flatMap(endpoint -> endpoint.cluster().stream())
+                .sorted(Comparator.comparing(member -> member.leader() == 0))
+                .toList();
+        for (Identity member : all) {
+            sides.stream()
+                    .filter(side -> side.getFirst().isWith(member))
+                    .findFirst()
+                    .ifPresentOrElse(side -> side.add(member), () -> sides.add(new ArrayList<>(List.of(member))));
+        }
+        return sides.stream().sorted(KEPT_FIRST).toList();
+    }
+
     private static boolean hasQuorum(List<Identity> side) {
-        return names(side).size() > side.getFirst().members() / 2;
+        return names(side).size() > side.getFirst().members().size() / 2;
     }
 
     private static long revision(List<Identity> side) {
@@ -82,86 +89,56 @@ final class Assessor {
     }
 
     private Optional<Assessment> lockedOut() {
+        Advice reset = members.onHosts(
+                "recover auth" + evidence.scope(),
+                "only if the password of root is lost: sets a new one; " + Advice.NOTHING_LOST);
+        Advice login = new Advice("recover --user root" + evidence.context(), "asks for the password");
         return evidence.refusal()
+                .or(evidence.serving()::refusal)
+                .filter(_ -> !tooFewRun())
                 .map(refusal -> new Assessment(
                         evidence,
                         ClusterCondition.LOCKED_OUT,
                         List.of(refusal.what()),
-                        List.of(
-                                new Advice("recover --user root" + evidence.context(), "asks for the password"),
-                                new Advice(
-                                        "pki issue root --profile client" + evidence.context(),
-                                        "if the password is lost: members that verify client certificates accept this one as the"
-                                                + " user root; connect with it, then user passwd root"))));
+                        evidence.hosts() ? List.of(reset, login) : List.of(login, reset)));
+    }
+
+    /** Then no login works, and no password can be set. */
+    private boolean tooFewRun() {
+        int running = evidence.members(condition -> condition.canVote() && condition != MemberCondition.STOPPED)
+                .size();
+        return evidence.members().stream().anyMatch(member -> member.host().isPresent())
+                && running < evidence.votesAtBest().needed();
     }
 
     private Optional<Assessment> expired() {
-        List<ExpiredCertificate> all = evidence.allExpired();
-        if (all.isEmpty()) {
-            return Optional.empty();
-        }
-        boolean authority = all.stream().anyMatch(ExpiredCertificate::authority);
-        Advice advice = authority
-                ? new Advice(
-                        "pki rotate-ca" + evidence.scope(), "a new CA and new certificates; " + Advice.NOTHING_LOST)
-                : new Advice(
-                        "pki renew --all --install" + evidence.context(),
-                        "members read them without a restart; " + Advice.NOTHING_LOST);
-        return Optional.of(new Assessment(
-                evidence,
+        return certificates(
                 ClusterCondition.CERTIFICATES_EXPIRED,
-                all.stream().map(ExpiredCertificate::text).toList(),
-                List.of(advice)));
+                evidence.allExpired().stream().map(ExpiredCertificate::text).toList());
     }
 
-    private Assessment serving() {
-        ClusterState state = evidence.state().orElseThrow();
-        if (raised(state, Alarm.Type.CORRUPT)) {
-            return corrupt(state);
-        }
-        if (raised(state, Alarm.Type.NOSPACE)) {
-            return assessment(
-                    ClusterCondition.NO_SPACE,
-                    List.of(new Advice(
-                            "space recover" + evidence.context(),
-                            "compacts and defragments; history is lost, no current key is")));
-        }
-        List<MemberEvidence> broken = evidence.members(condition -> condition != MemberCondition.SERVES);
-        if (broken.isEmpty()) {
-            return assessment(ClusterCondition.HEALTHY, List.of());
-        }
-        boolean damaged = broken.stream().anyMatch(member -> evidence.conditionOf(member) == MemberCondition.DAMAGED);
-        return assessment(
-                damaged ? ClusterCondition.CORRUPT : ClusterCondition.DEGRADED,
-                broken.stream()
-                        .sorted(Comparator.comparing(evidence::conditionOf))
-                        .map(member -> members.of(member, evidence.conditionOf(member)))
-                        .distinct()
+    private Optional<Assessment> rejected() {
+        return certificates(
+                ClusterCondition.CERTIFICATES_REJECTED,
+                evidence.members().stream()
+                        .flatMap(member -> member.findings().stream())
+                        .flatMap(found -> found.certificates().rejected().stream())
                         .toList());
     }
 
-    /** Whether there is such an alarm, even one of a former member: etcd refuses writes until it is disarmed. */
-    private static boolean raised(ClusterState state, Alarm.Type type) {
-        return state.alarms().stream().anyMatch(alarm -> alarm.type() == type);
+    private Optional<Assessment> certificates(ClusterCondition condition, List<String> reasons) {
+        Advice advice = members.onHosts(
+                "recover certificates" + evidence.scope(),
+                "puts valid certificates and their CA on all hosts; " + Advice.NOTHING_LOST);
+        return reasons.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Assessment(evidence, condition, reasons, List.of(advice)));
     }
 
-    private Assessment corrupt(ClusterState state) {
-        List<Advice> advice = state.members().stream()
-                .filter(member -> state.alarmsOf(member).stream().anyMatch(alarm -> alarm.type() == Alarm.Type.CORRUPT))
-                .map(member -> new Advice(
-                        members.replace(member.name()),
-                        MemberAdvice.COPIED + "; then run alarm disarm, because writes are refused until then"
-                                + members.needs()))
-                .toList();
-        Advice compare = new Advice(
-                "endpoint hashkv --cluster" + evidence.context(),
-                "the alarm CORRUPT names no member: replace the one whose hash differs from the others, if any; then run"
-                        + " alarm disarm, because writes are refused until then");
-        return assessment(ClusterCondition.CORRUPT, advice.isEmpty() ? List.of(compare) : advice);
-    }
-
-    private Assessment assessment(ClusterCondition condition, List<Advice> advice) {
-        return new Assessment(evidence, condition, reasons(evidence), advice);
+    private Optional<Assessment> serving() {
+        return evidence.state()
+                .filter(ClusterState::quorum)
+                .map(state -> new ServingCluster(evidence, state, members).assess());
     }
 
     /** What the hosts say that the condition of the members does not: full disks, wrong clocks, last words. */

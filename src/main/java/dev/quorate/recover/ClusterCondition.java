@@ -12,6 +12,10 @@ enum ClusterCondition {
     CORRUPT("a member has damaged data", "corrupt-member"),
     LOCKED_OUT("etcd refuses this user", "locked-out"),
     CERTIFICATES_EXPIRED("certificates have expired", "certificates-expired"),
+    CERTIFICATES_REJECTED("certificates and trusted CAs do not match", "ca-rotated"),
+    NETWORK_SPLIT("network split: the majority serves, the others are cut off", "network-split"),
+    MIXED_VERSIONS("members run different versions: an upgrade or downgrade is unfinished", "upgrade-stopped"),
+    SLOW_DISK("the disk of the leader is slow", "slow-disk"),
     MISCONFIGURED("no quorum: members cannot start with their configuration", "wrong-configuration"),
     LEADERLESS("no quorum: the members run, but elect no leader", "network-split"),
     STOPPED("no quorum, but starting the members is enough", "quorum-lost"),
@@ -22,7 +26,7 @@ enum ClusterCondition {
     NOT_ADOPTED("its hosts have data, but it was neither built nor adopted here", ""),
     UNREADABLE("unknown: the data of a member cannot be read", ""),
     UNANSWERED("unknown: its members run, but none answers", "network-split"),
-    UNKNOWN("unknown: nothing answers", "network-split");
+    UNKNOWN("unknown: nothing answers", "all-lost");
 
     private final String text;
     private final String runbook;

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * @param silence why the first endpoint does not answer, if none does, or why none can be asked
  * @param expired certificates of this machine that have expired
  * @param seen the last revision that this console has seen of it
- * @param snapshot the newest one here
+ * @param snapshot the newest undamaged one here; not searched for while there is a quorum
+ * @param serving collected only if all members serve
  */
 record ClusterEvidence(
         String cluster,
@@ -40,7 +41,8 @@ record ClusterEvidence(
         List<MemberEvidence> members,
         List<ExpiredCertificate> expired,
         Optional<SizeLog.Entry> seen,
-        Optional<LastSnapshot> snapshot) {
+        Optional<LastSnapshot> snapshot,
+        ServingEvidence serving) {
 
     ClusterEvidence {
         endpoints = List.copyOf(endpoints);
@@ -112,7 +114,7 @@ record ClusterEvidence(
                         state.isEmpty() ? expired.stream() : Stream.<ExpiredCertificate>empty(),
                         members.stream()
                                 .flatMap(member -> member.findings().stream())
-                                .flatMap(found -> found.expired().stream()),
+                                .flatMap(found -> found.certificates().expired().stream()),
                         endpoints.stream().flatMap(endpoint -> endpoint.expired().stream()))
                 .flatMap(each -> each)
                 .distinct()

@@ -13,6 +13,8 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What an endpoint says about itself, whatever the others say.
@@ -26,9 +28,21 @@ record EndpointEvidence(Endpoint endpoint, Optional<Identity> cluster, List<Expi
      * A member and its cluster.
      *
      * @param clusterId unsigned
-     * @param members number of members in its own member list
+     * @param members the IDs in its own member list
+     * @param leader its ID; 0 if it knows none
      */
-    record Identity(long clusterId, String member, int members, long revision) {}
+    record Identity(long clusterId, String member, Set<Long> members, long leader, long revision) {
+        /**
+         * The ID of the cluster is not enough: a restore with the same token, or {@code --force-new-cluster}, makes a second cluster
+         * with the same one. Then each has a leader, and one of these is not a member of the other.
+         */
+        boolean isWith(Identity other) {
+            return clusterId == other.clusterId
+                    && (leader == 0
+                            || other.leader == 0
+                            || (members.contains(other.leader) && other.members.contains(leader)));
+        }
+    }
 
     static EndpointEvidence of(EtcdClient client, Endpoint endpoint, Instant now) {
         Optional<Identity> cluster = identity(client, endpoint);
@@ -48,7 +62,8 @@ record EndpointEvidence(Endpoint endpoint, Optional<Identity> cluster, List<Expi
             return Optional.of(new Identity(
                     list.header().clusterId(),
                     name,
-                    list.members().size(),
+                    list.members().stream().map(Member::id).collect(Collectors.toSet()),
+                    status.leader(),
                     status.header().revision()));
         } catch (OperatorException e) {
             return Optional.empty();

@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 final class EvidenceCollector {
 
     /** What a host gets on top of the dial timeout, because SSH needs several answers before a command runs. */
-    private static final Duration LOGIN = Duration.ofMillis(800);
+    private static final Duration LOGIN = Duration.ofMillis(400);
 
     private static final Duration CONNECTED_BY = Duration.ofSeconds(10);
     private static final Duration LONGEST = Duration.ofSeconds(60);
@@ -74,7 +74,7 @@ final class EvidenceCollector {
     }
 
     /** What the endpoints say, together and each for itself. */
-    private record Endpoints(Optional<ProbeResult> together, List<EndpointEvidence> each) {
+    private record Endpoints(Optional<ProbeResult> together, List<EndpointEvidence> each, ServingEvidence serving) {
 
         Optional<ClusterState> state() {
             return together.filter(ClusterState.class::isInstance).map(ClusterState.class::cast);
@@ -113,17 +113,15 @@ final class EvidenceCollector {
             throws InterruptedException {
         try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock))) {
             Endpoints endpoints = endpoints(assessed);
-            Duration patience =
-                    endpoints.quorum() ? assessed.settings().timeouts().dial().plus(LOGIN) : CONNECTED_BY;
-            Map<String, Answer<HostEvidence>> found = asked.within(patience);
+            Map<String, Answer<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
             List<NodeLayout> broken = layouts.stream()
                     .filter(layout -> !serves(endpoints, layout))
                     .filter(layout -> answer(found, layout).value().isPresent())
                     .toList();
-            boolean adopted = cluster.home().isAdopted();
+
             try (var closer = HostAnswers.ask(broken, working, layout -> {
                 HostEvidence first = answer(found, layout).value().orElseThrow();
-                return MemberFindings.of(layout, first.service(), adopted, clock.instant());
+                return MemberFindings.of(layout, first.service(), cluster, clock);
             })) {
                 Map<String, Answer<MemberFindings>> findings = closer.within(LONGEST);
                 List<MemberEvidence> members = layouts.stream()
@@ -139,6 +137,31 @@ final class EvidenceCollector {
                 return evidence(assessed, endpoints, all);
             }
         }
+    }
+
+    /** A host that accepts connections is slow, not gone, and its member must not be given up. */
+    private static Map<String, Answer<HostEvidence>> await(
+            HostAnswers<HostEvidence> asked, AssessedCluster assessed, Endpoints endpoints, List<NodeLayout> layouts)
+            throws InterruptedException {
+        if (!endpoints.quorum() || !layouts.getFirst().spec().service().onHosts()) {
+            return asked.within(CONNECTED_BY);
+        }
+        Map<String, Answer<HostEvidence>> found =
+                asked.within(assessed.settings().timeouts().dial().plus(LOGIN));
+        List<Endpoint> late = layouts.stream()
+                .filter(layout -> !serves(endpoints, layout)
+                        && answer(found, layout).value().isEmpty())
+                .map(EvidenceCollector::sshPort)
+                .toList();
+        boolean slow = EndpointQuery.ask(late, LOGIN, assessed.client().orElseThrow()::listens).stream()
+                .anyMatch(reply -> reply.value().orElse(false));
+        return slow ? asked.within(CONNECTED_BY) : found;
+    }
+
+    private static Endpoint sshPort(NodeLayout layout) {
+        String host = layout.member().host().orElse(layout.member().address());
+        return new Endpoint((host.contains(":") ? "[" + host + "]" : host) + ":"
+                + layout.spec().ssh().port().orElse(22));
     }
 
     private static MemberEvidence member(
@@ -205,18 +228,25 @@ final class EvidenceCollector {
                 assessed.known().isPresent(),
                 assessed.known().filter(KnownCluster::isNew).isEmpty(),
                 endpoints.state(),
-                endpoints.together().flatMap(ProbeResult::refusal),
+                endpoints
+                        .together()
+                        .flatMap(ProbeResult::refusal)
+                        .or(() -> assessed.obstacle()
+                                .filter(failure -> failure.refusal().isAboutLogin())),
                 endpoints.silence().or(assessed::obstacle),
                 endpoints.each(),
                 members,
                 assessed.client().isPresent() ? ownExpired(assessed.settings().tls()) : List.of(),
                 clusterId.flatMap(id -> sizes.of(id).stream().reduce((_, later) -> later)),
-                assessed.known().flatMap(known -> snapshots.apply(known.spec().name())));
+                assessed.known()
+                        .filter(_ -> !endpoints.quorum())
+                        .flatMap(known -> snapshots.apply(known.spec().name())),
+                endpoints.serving());
     }
 
     private Endpoints endpoints(AssessedCluster assessed) throws InterruptedException {
         if (assessed.client().isEmpty()) {
-            return new Endpoints(Optional.empty(), List.of());
+            return new Endpoints(Optional.empty(), List.of(), ServingEvidence.NONE);
         }
         EtcdClient client = assessed.client().get();
         EtcdSettings.Timeouts timeouts = assessed.settings().timeouts();
@@ -224,7 +254,12 @@ final class EvidenceCollector {
         try {
             Future<List<EndpointEvidence>> each = thread.submit(() -> each(client, timeouts));
             ProbeResult together = ClusterProbe.look(client, LookTime.within(timeouts));
-            return new Endpoints(Optional.of(together), each.get());
+            ServingEvidence serving = together instanceof ClusterState state
+                            && state.quorum()
+                            && state.members().stream().allMatch(MemberState::healthy)
+                    ? ServingEvidence.of(client, assessed.settings(), state)
+                    : ServingEvidence.NONE;
+            return new Endpoints(Optional.of(together), each.get(), serving);
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } finally {

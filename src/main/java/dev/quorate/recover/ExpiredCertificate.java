@@ -11,9 +11,8 @@ import java.util.List;
  *
  * @param where the member that has it, or this machine
  * @param name its file or its cluster
- * @param authority whether it is that of a CA
  */
-record ExpiredCertificate(String where, String name, Instant since, boolean authority) {
+record ExpiredCertificate(String where, String name, Instant since) {
 
     /** Those of {@code chain} that have expired at {@code now}. */
     static List<ExpiredCertificate> in(CertificateChain chain, String where, String name, Instant now) {
@@ -24,7 +23,7 @@ record ExpiredCertificate(String where, String name, Instant since, boolean auth
     }
 
     private static ExpiredCertificate of(Certificate certificate, String where, String name) {
-        return new ExpiredCertificate(where, name, certificate.validity().notAfter(), certificate.isAuthority());
+        return new ExpiredCertificate(where, name, certificate.validity().notAfter());
     }
 
     String text() {

@@ -1,5 +1,7 @@
 package dev.quorate.recover;
 
+import static dev.quorate.recover.MemberEvidence.names;
+
 import dev.quorate.datadir.DataDirectory;
 import dev.quorate.etcd.Quorum;
 import dev.quorate.health.SizeLog;
@@ -136,9 +138,7 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
                                     + Advice.NOTHING_LOST)));
         }
         List<MemberEvidence> misconfigured = evidence.members(MemberCondition::canVote).stream()
-                .filter(member -> member.findings()
-                        .filter(found -> !found.differences().isEmpty())
-                        .isPresent())
+                .filter(MemberEvidence::misconfigured)
                 .toList();
         if (!misconfigured.isEmpty()) {
             return assessment(
@@ -237,15 +237,20 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
     }
 
     private Assessment unknown() {
+        String hosts = are(MemberCondition.HOST_SILENT).stream()
+                .map(member -> " --host " + member.name() + "=ADDRESS")
+                .collect(Collectors.joining());
+        Advice check = new Advice(
+                "host facts" + evidence.context(),
+                "no host answers: check the network and the SSH settings in the cluster file");
+        Advice restore = new Advice(
+                "recover restore "
+                        + evidence.snapshot().map(last -> word(last.file())).orElse("FILE") + evidence.scope() + hosts,
+                "only if all hosts are gone for good: builds the cluster on new ones; "
+                        + evidence.snapshot().map(LostQuorum::losing).orElse("there is no snapshot on this machine"));
         return assessment(
                 ClusterCondition.UNKNOWN,
-                List.of(new Advice(
-                        "host facts" + evidence.context(),
-                        "no host answers: check the network and the SSH settings in the cluster file")));
-    }
-
-    private static String names(List<MemberEvidence> members) {
-        return members.stream().map(MemberEvidence::name).collect(Collectors.joining(", "));
+                evidence.snapshot().isPresent() ? List.of(restore, check) : List.of(check, restore));
     }
 
     private Assessment assessment(ClusterCondition condition, List<Advice> advice) {

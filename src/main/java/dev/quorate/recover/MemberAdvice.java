@@ -1,11 +1,12 @@
 package dev.quorate.recover;
 
 import dev.quorate.etcd.KnownLogLine;
+import dev.quorate.output.Quoting;
 
 /** What to do about one member while the others have a quorum. */
 record MemberAdvice(ClusterEvidence evidence) {
 
-    static final String COPIED = "copies the data of the others; " + Advice.NOTHING_LOST;
+    private static final String COPIED = "copies the data of the others; " + Advice.NOTHING_LOST;
 
     /** How {@link KnownLogLine#remedy} says that the member has to be replaced. */
     private static final String REPLACE = "member replace NAME";
@@ -15,10 +16,16 @@ record MemberAdvice(ClusterEvidence evidence) {
         return switch (condition) {
             case SERVES, REFUSES, STOPPED -> start(member);
             case NO_LEADER, RUNS ->
-                new Advice(
-                        evidence.hosts() ? "host logs --explain --hosts " + name + evidence.context() : "",
-                        "the process of " + name + " runs, but does not take part: etcd's log says why");
-            case EMPTY, DAMAGED, FOREIGN, NOT_LISTED -> new Advice(replace(name), COPIED);
+                member.misconfigured()
+                        ? new Advice(
+                                up(),
+                                "writes the files of " + name + " as the cluster file says and restarts it; "
+                                        + Advice.NOTHING_LOST)
+                        : new Advice(
+                                evidence.hosts() ? "host logs --explain --hosts " + name + evidence.context() : "",
+                                "the process of " + name + " runs, but does not take part: etcd's log says why");
+            case DAMAGED, FOREIGN, NOT_LISTED -> rebuild(name);
+            case EMPTY -> new Advice(replace(name), COPIED);
             case UNREADABLE -> new Advice("", "make the files of " + name + " readable, then run recover again");
             case HOST_SILENT ->
                 new Advice(
@@ -54,8 +61,20 @@ record MemberAdvice(ClusterEvidence evidence) {
         return "member replace " + member + evidence.scope();
     }
 
-    /** What replacing a member needs, after a semicolon; empty if that is there. */
-    String needs() {
-        return evidence.hosts() ? "" : "; needs a cluster file, which cluster adopt NAME makes";
+    Advice rebuild(String member) {
+        return onHosts(
+                "recover member " + Quoting.of(member) + evidence.scope(),
+                "copies the data of the majority; what only " + member + " has is moved aside on its host");
+    }
+
+    /** Advice to run a command that needs a cluster file; without one, advice to create it. */
+    Advice onHosts(String command, String effect) {
+        return evidence.hosts()
+                ? new Advice(command, effect)
+                : new Advice(adopt(), "creates the cluster file that '" + command + "' needs; then run recover again");
+    }
+
+    String adopt() {
+        return "cluster adopt NAME";
     }
 }

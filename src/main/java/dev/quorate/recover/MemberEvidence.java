@@ -5,7 +5,9 @@ import dev.quorate.etcd.KnownLogLine;
 import dev.quorate.health.MemberState;
 import dev.quorate.health.ProbeResult;
 import dev.quorate.remote.ServiceStatus.State;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Everything known about one member.
@@ -82,5 +84,14 @@ record MemberEvidence(
     /** What is known of the reason why its process ended. */
     Optional<KnownLogLine> known() {
         return findings.flatMap(found -> KnownLogLine.in(found.reason()));
+    }
+
+    /** Whether its configuration or unit is not as the cluster file wants it. */
+    boolean misconfigured() {
+        return findings.filter(found -> !found.differences().isEmpty()).isPresent();
+    }
+
+    static String names(List<MemberEvidence> members) {
+        return members.stream().map(MemberEvidence::name).collect(Collectors.joining(", "));
     }
 }

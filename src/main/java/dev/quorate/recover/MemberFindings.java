@@ -3,19 +3,18 @@ package dev.quorate.recover;
 import dev.quorate.datadir.DataDirectories;
 import dev.quorate.datadir.DataDirectory;
 import dev.quorate.nodeconfig.Setting;
+import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.MemberSteps;
+import dev.quorate.pki.store.PkiStore;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.LogReason;
 import dev.quorate.provision.node.Node;
-import dev.quorate.provision.node.NodeFile;
 import dev.quorate.provision.node.NodeLayout;
-import dev.quorate.remote.FileAccess;
-import dev.quorate.remote.PresentFile;
 import dev.quorate.remote.ServiceStatus.State;
-import dev.quorate.x509.PemFiles;
+import dev.quorate.x509.Certificate;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,24 +27,23 @@ import java.util.Optional;
  * @param differences the files that are not as the cluster file wants them
  */
 record MemberFindings(
-        Optional<DataDirectory> data, String reason, List<String> differences, List<ExpiredCertificate> expired) {
-
-    private static final Path UNUSED = Path.of("/unused");
+        Optional<DataDirectory> data, String reason, List<String> differences, CertificateFindings certificates) {
 
     MemberFindings {
         differences = List.copyOf(differences);
-        expired = List.copyOf(expired);
     }
 
-    /** @param adopted whether the member's files may have been written by someone else */
-    static MemberFindings of(NodeLayout layout, State service, boolean adopted, Instant now)
+    static MemberFindings of(NodeLayout layout, State service, KnownCluster cluster, Clock clock)
             throws InterruptedException {
         Node node = layout.node();
+        PkiStore store = cluster.pki(clock);
+        List<Certificate> authorities =
+                store.hasAuthority() ? store.authorityChain().certificates() : List.of();
         return new MemberFindings(
                 data(node),
                 service == State.DEAD ? LogReason.fatal(node).orElse("") : "",
-                differences(layout, adopted),
-                expired(layout, now));
+                differences(layout, cluster.home().isAdopted()),
+                CertificateFindings.of(layout, authorities, clock.instant()));
     }
 
     private static Optional<DataDirectory> data(Node node) throws InterruptedException {
@@ -69,18 +67,5 @@ record MemberFindings(
 
     private static boolean differs(Step step) throws InterruptedException {
         return !(step.inspect() instanceof StepState.Done);
-    }
-
-    private static List<ExpiredCertificate> expired(NodeLayout layout, Instant now) throws InterruptedException {
-        List<ExpiredCertificate> expired = new ArrayList<>();
-        for (NodeFile file : layout.certificates(UNUSED, UNUSED)) {
-            if (file.access().mode() == FileAccess.PUBLIC.mode()) {
-                Optional<PresentFile> present = layout.host().files().present(file.target());
-                present.flatMap(found -> PemFiles.chain(found.content()))
-                        .ifPresent(chain -> expired.addAll(ExpiredCertificate.in(
-                                chain, layout.member().name(), file.target().toString(), now)));
-            }
-        }
-        return expired;
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.failure.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,25 +100,14 @@ public final class Connections implements AutoCloseable {
                 passwords.prove(session);
                 return client;
             } catch (OperatorException e) {
-                switch (e.failure().refusal()) {
-                    case WRONG_PASSWORD -> client = again(session, tried, e);
-                    case NOT_PERMITTED -> {
-                        passwords.prove(session);
-                        return client;
-                    }
-                    // Other problems of the cluster are reported by the call that the line makes itself.
-                    case NONE,
-                            UNANSWERED,
-                            NOT_LOGGED_IN,
-                            MEMBERS_NOT_CONNECTED,
-                            MEMBERS_NOT_STARTED,
-                            LEARNER_BEHIND,
-                            NO_MEMBER,
-                            NO_LEARNER,
-                            COMPACTED -> {
-                        return client;
-                    }
+                if (e.failure().refusal() == Refusal.NOT_PERMITTED) {
+                    passwords.prove(session);
                 }
+                if (e.failure().refusal() != Refusal.WRONG_PASSWORD) {
+                    // Other problems of the cluster are reported by the call that the line makes itself.
+                    return client;
+                }
+                client = again(session, tried, e);
             }
         }
     }

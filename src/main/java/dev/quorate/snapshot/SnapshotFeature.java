@@ -3,6 +3,7 @@ package dev.quorate.snapshot;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CompletionKind;
 import dev.quorate.etcd.EtcdClient;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.LastSnapshot;
@@ -45,18 +46,28 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
         saving().save(client, file, _ -> {});
     }
 
-    /** The newest snapshot of {@code cluster} on this machine. */
+    /** The newest undamaged snapshot of {@code cluster} on this machine. */
     public Optional<LastSnapshot> last(String cluster) {
         Path folder = shared.home().cluster(cluster).resolve("snapshots");
         if (!Files.isDirectory(folder)) {
             return Optional.empty();
         }
         return folder().list(Optional.of(folder.toString())).stream()
+                .filter(SnapshotFeature::isUndamaged)
                 .findFirst()
                 .map(newest -> new LastSnapshot(
                         newest.file(),
                         newest.saved(),
                         newest.manifest().map(SnapshotManifest::revision).orElse(0L)));
+    }
+
+    private static boolean isUndamaged(KeptSnapshot snapshot) {
+        try {
+            SnapshotFile.existing(snapshot.file().toString()).checkedDigest();
+            return true;
+        } catch (OperatorException e) {
+            return false;
+        }
     }
 
     private Saving saving() {

@@ -1,5 +1,7 @@
 package dev.quorate.spec;
 
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,5 +58,19 @@ public record NodeSpec(
 
     public NodeSpec withSsh(SshSpec newSsh) {
         return new NodeSpec(name, address, host, names, publicNames, zone, newSsh);
+    }
+
+    /**
+     * Reads {@code NAME=ADDRESS}.
+     *
+     * @throws OperatorException if {@code text} has another form
+     */
+    public static NodeSpec parse(String text) {
+        int equals = text.indexOf('=');
+        if (equals < 1 || equals == text.length() - 1) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "\"" + text + "\" is not NAME=ADDRESS", "for example: etcd4=10.0.0.4");
+        }
+        return of(text.substring(0, equals), text.substring(equals + 1));
     }
 }

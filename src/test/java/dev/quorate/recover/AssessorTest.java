@@ -10,6 +10,7 @@ import dev.quorate.testing.ViewGolden;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AssessorTest {
@@ -44,14 +45,14 @@ class AssessorTest {
         expect(
                 new BrokenCluster().serving().damaged().serving(),
                 ClusterCondition.CORRUPT,
-                "member replace etcd2 prod");
+                "recover member etcd2 prod");
         expect(
                 new BrokenCluster()
                         .serving("memberID:2 alarm:CORRUPT ")
                         .serving()
                         .serving(),
                 ClusterCondition.CORRUPT,
-                "member replace etcd2 prod");
+                "recover member etcd2 prod");
     }
 
     @Test
@@ -241,19 +242,15 @@ class AssessorTest {
                         .answering(0xc1, "etcd1", 100)
                         .answering(0xc1, "etcd2", 100),
                 ClusterCondition.SPLIT,
-                "member replace etcd3 prod");
+                "recover member etcd3 prod");
     }
 
     @Test
     void renewsExpiredCertificates() {
         expect(
-                new BrokenCluster().off().off().off().expired(new ExpiredCertificate("etcd1", "a", TIME, false)),
+                new BrokenCluster().off().off().off().expired(new ExpiredCertificate("etcd1", "a", TIME)),
                 ClusterCondition.CERTIFICATES_EXPIRED,
-                "pki renew --all --install --context prod");
-        expect(
-                new BrokenCluster().off().off().off().expired(new ExpiredCertificate("etcd1", "ca", TIME, true)),
-                ClusterCondition.CERTIFICATES_EXPIRED,
-                "pki rotate-ca prod");
+                "recover certificates prod");
     }
 
     @Test
@@ -262,24 +259,101 @@ class AssessorTest {
                 .serving()
                 .serving()
                 .serving()
-                .expired(new ExpiredCertificate("this machine", "ca-certificates.crt", TIME, true))
+                .expired(new ExpiredCertificate("this machine", "ca-certificates.crt", TIME))
                 .assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.HEALTHY);
     }
 
     @Test
-    void logsInIfTheUserIsRefused() {
+    void setsANewPasswordIfTheUserIsRefused() {
         expect(
                 new BrokenCluster().refusing(Failure.of(ExitCode.ERROR, "user name is empty")),
                 ClusterCondition.LOCKED_OUT,
-                "recover --user root --context prod");
+                "recover auth prod");
     }
 
     @Test
     void doesNotJudgeHostsThatItDoesNotKnow() {
         expect(new BrokenCluster().withoutFile(), ClusterCondition.UNKNOWN, "context explain");
         expect(new BrokenCluster().off().off().off(), ClusterCondition.UNKNOWN, "host facts --context prod");
+    }
+
+    @Test
+    void findsASecondClusterWithTheSameId() {
+        expect(
+                three().alone(3).answering(0xc1, "etcd1", 100).answering(0xc1, "etcd2", 100),
+                ClusterCondition.SPLIT,
+                "recover member etcd3 prod");
+    }
+
+    @Test
+    void believesTheMajorityOfHashesMoreThanTheAlarm() {
+        expect(
+                new BrokenCluster()
+                        .serving("memberID:2 alarm:CORRUPT ")
+                        .serving()
+                        .serving()
+                        .measured(Map.of("etcd1", 7, "etcd2", 8, "etcd3", 8), Map.of()),
+                ClusterCondition.CORRUPT,
+                "recover member etcd1 prod");
+    }
+
+    @Test
+    void rebuildsNoMemberIfAllDiffer() {
+        expect(
+                three().measured(Map.of("etcd1", 7, "etcd2", 8, "etcd3", 9), Map.of()),
+                ClusterCondition.CORRUPT,
+                "endpoint hashkv --cluster --context prod");
+    }
+
+    @Test
+    void changesNoMemberThatIsOnlyCutOff() {
+        expect(new BrokenCluster().serving().serving().leaderless(2, 9), ClusterCondition.NETWORK_SPLIT, "");
+    }
+
+    @Test
+    void bringsTheQuorumBackBeforeTheLogin() {
+        expect(
+                new BrokenCluster()
+                        .unanswering()
+                        .stopped(2, 9)
+                        .stopped(2, 9)
+                        .refusing(Failure.of(ExitCode.ERROR, "user name is empty")),
+                ClusterCondition.STOPPED,
+                "cluster up prod");
+    }
+
+    @Test
+    void finishesAnUpgrade() {
+        expect(
+                new BrokenCluster().serving().serving().running("3.6.16"),
+                ClusterCondition.MIXED_VERSIONS,
+                "cluster upgrade 3.6.16 prod");
+    }
+
+    @Test
+    void movesTheLeaderOnlyToAMuchFasterDisk() {
+        expect(
+                three().measured(Map.of(), Map.of("etcd1", 0.9, "etcd2", 0.02, "etcd3", 0.01)),
+                ClusterCondition.SLOW_DISK,
+                "move-leader etcd3 --context prod");
+        assertThat(three().measured(Map.of(), Map.of("etcd1", 0.9, "etcd2", 0.5))
+                        .assessment()
+                        .condition())
+                .isEqualTo(ClusterCondition.HEALTHY);
+    }
+
+    @Test
+    void restoresOnNewHostsIfAllAreGone() {
+        expect(
+                new BrokenCluster().off().off().saved(new LastSnapshot(Path.of("a.db"), TIME, 12)),
+                ClusterCondition.UNKNOWN,
+                "recover restore a.db prod --host etcd1=ADDRESS --host etcd2=ADDRESS");
+    }
+
+    private static BrokenCluster three() {
+        return new BrokenCluster().serving().serving().serving();
     }
 
     private static void expect(BrokenCluster cluster, ClusterCondition condition, String command) {

@@ -12,6 +12,7 @@ import dev.quorate.etcd.ResponseHeader;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.health.ClusterState;
+import dev.quorate.health.MemberHashes;
 import dev.quorate.health.MemberState;
 import dev.quorate.health.SizeLog;
 import dev.quorate.operation.LastSnapshot;
@@ -21,9 +22,11 @@ import dev.quorate.snapshot.store.StoredCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** ClusterEvidence of a cluster that is broken as a test says. Its members are etcd1, etcd2 and so on. */
@@ -38,6 +41,7 @@ final class BrokenCluster {
     private Optional<Failure> refusal = Optional.empty();
     private Optional<SizeLog.Entry> seen = Optional.empty();
     private Optional<LastSnapshot> snapshot = Optional.empty();
+    private ServingEvidence serving = ServingEvidence.NONE;
     private boolean hosts = true;
     private boolean created = true;
 
@@ -104,8 +108,34 @@ final class BrokenCluster {
 
     BrokenCluster answering(long clusterId, String member, long revision) {
         endpoints.add(new EndpointEvidence(
-                new Endpoint(member + ":2379"), Optional.of(new Identity(clusterId, member, 3, revision)), List.of()));
+                new Endpoint(member + ":2379"),
+                Optional.of(new Identity(clusterId, member, Set.of(1L, 2L, 3L), 1, revision)),
+                List.of()));
         return this;
+    }
+
+    /** A member that leads a cluster of its own, which has the same ID. */
+    BrokenCluster alone(long id) {
+        String name = "etcd" + id;
+        endpoints.add(new EndpointEvidence(
+                new Endpoint(name + ":2379"),
+                Optional.of(new Identity(CLUSTER, name, Set.of(id), id, 500)),
+                List.of()));
+        return this;
+    }
+
+    BrokenCluster measured(Map<String, Integer> hashes, Map<String, Double> syncs) {
+        Map<Endpoint, Integer> byEndpoint = new HashMap<>();
+        hashes.forEach(
+                (name, hash) -> byEndpoint.put(new Endpoint(name.replace("etcd", "https://10.0.0.") + ":2379"), hash));
+        serving = new ServingEvidence(Optional.empty(), new MemberHashes(100, byEndpoint), syncs, Optional.empty());
+        return this;
+    }
+
+    /** A healthy member with another version of etcd. */
+    BrokenCluster running(String version) {
+        var status = new EndpointStatus(status(1).header(), version, 20_000, 16_000, 1, 10, 2, 10, false, List.of());
+        return add(Optional.of(status), Optional.of(host(State.RUNNING, ROOM)), "", Optional.empty());
     }
 
     BrokenCluster expired(ExpiredCertificate certificate) {
@@ -159,7 +189,8 @@ final class BrokenCluster {
                 members,
                 expired,
                 seen,
-                snapshot);
+                snapshot,
+                serving);
     }
 
     Assessment assessment() {
@@ -196,7 +227,7 @@ final class BrokenCluster {
     }
 
     private static MemberFindings findings(Optional<DataDirectory> data, String reason, List<String> differences) {
-        return new MemberFindings(data, reason, differences, List.of());
+        return new MemberFindings(data, reason, differences, CertificateFindings.NONE);
     }
 
     private static Optional<DataDirectory> data(long term, long index, Optional<String> damage) {

@@ -61,7 +61,7 @@ enum KnownRefusal {
     DOWNGRADE_RUNS("cluster has a downgrade job in progress", "finish it, or downgrade cancel"),
     NO_DOWNGRADE("no inflight downgrade job", "downgrade enable VERSION begins one"),
     LOST_PERMISSION("permission is not granted to the role", "role get shows what it has"),
-    USER_NOT_FOUND("user name not found", "user list shows the users"),
+    USER_NOT_FOUND("user name not found", "user list shows the users", Refusal.UNKNOWN_USER),
     USER_EXISTS("user name already exists", "user list shows the users"),
     ROLE_NOT_FOUND("role name not found", "role list shows the roles"),
     ROLE_EXISTS("role name already exists", "role list shows the roles"),

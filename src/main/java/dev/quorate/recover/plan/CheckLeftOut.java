@@ -43,7 +43,7 @@ record CheckLeftOut(RunningCluster others, Set<String> names) implements Step {
         return serving.isEmpty()
                 ? StepState.done("they do not serve")
                 : StepState.blocked(
-                        "%s still serve the cluster, although --without leaves them out"
+                        "%s still serve the cluster, although the recovery leaves their hosts out"
                                 .formatted(String.join(", ", serving)),
                         "recover the cluster with them, or stop them first");
     }

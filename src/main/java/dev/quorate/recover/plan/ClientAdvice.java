@@ -31,7 +31,8 @@ record ClientAdvice(VerifiedSnapshot snapshot) {
             }
         });
         if (snapshot.authentication()) {
-            lines.add("authentication is enabled, with the users and passwords of the restored data");
+            lines.add(
+                    "authentication is enabled, with the users and passwords of the restored data; if that of root is lost, recover auth sets a new one");
         }
         return lines;
     }

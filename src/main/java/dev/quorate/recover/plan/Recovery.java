@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What all recoveries have in common: which members take part, how they are told apart, and how long they take. */
 final class Recovery {
@@ -39,6 +40,7 @@ final class Recovery {
     private final Clock clock;
     private Instant begun = Instant.EPOCH;
     private boolean servedBefore;
+    private boolean resumed;
 
     /**
      * @param bump amount to add to the newest revision
@@ -83,6 +85,7 @@ final class Recovery {
     RecoveryRecord record(OperationContext context, String subject) {
         RecoveryRecord record = RecoveryRecord.of(context.home(), fresh(context.spec(), subject, context.timestamp()));
         servedBefore = record.verified();
+        resumed = continues(context.cluster(), subject);
         return record;
     }
 
@@ -104,12 +107,18 @@ final class Recovery {
         return new MemberUrls(spec.withMembers(members(spec))).initialCluster() + " +" + bump;
     }
 
-    /** Checks that the members that are left out do not serve without the others. */
+    /** Checks, before a recovery begins, that members do not still serve on hosts that it leaves out. */
     Stage checkLeftOut(OperationContext context) {
         List<NodeLayout> leftOut = context.all().stream()
-                .filter(layout -> without.contains(layout.member().name()))
+                .filter(layout -> without.contains(layout.member().name()) || hasOtherHost(layout))
                 .toList();
-        return Stage.of(new CheckLeftOut(context.etcd(leftOut), without)).onlyIf(!leftOut.isEmpty());
+        Set<String> names =
+                leftOut.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
+        return Stage.of(new CheckLeftOut(context.etcd(leftOut), names)).onlyIf(!leftOut.isEmpty() && !resumed);
+    }
+
+    private static boolean hasOtherHost(NodeLayout member) {
+        return member.move().filter(move -> !move.formerHosts().isEmpty()).isPresent();
     }
 
     /** Checks that a host can run its member, and has room for {@code size} bytes of data twice. */
@@ -155,7 +164,7 @@ final class Recovery {
     }
 
     private String outcome(KnownCluster cluster, VerifiedSnapshot data) {
-        return "%s serves again after %d s, with the data up to revision %d of the old cluster"
+        return "%s serves again after %d s, with the data up to revision %d of the old cluster; later writes are lost"
                 .formatted(
                         cluster.spec().name(),
                         Duration.between(begun, clock.instant()).toSeconds(),

@@ -8,24 +8,25 @@ import dev.quorate.command.Effect;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
+import dev.quorate.concurrent.Lazy;
+import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.ClusterChoice;
+import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
-import dev.quorate.operation.OperationRunner;
 import dev.quorate.operation.PlanOptions;
 import dev.quorate.operation.RandomToken;
+import dev.quorate.passphrase.NewPasswordFlags;
 import dev.quorate.passphrase.PassphraseFlags;
-import dev.quorate.passphrase.Passphrases;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.snapshot.SnapshotFolder;
 import dev.quorate.snapshot.VerifiedSnapshot;
+import dev.quorate.spec.NodeSpec;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 
-/** {@code recover restore} and {@code recover force-new-cluster}. */
-public final class RecoveryCommands implements CommandGroup {
+/** {@code recover restore}, {@code recover force-new-cluster} and {@code recover auth}. */
+final class RecoveryCommands implements CommandGroup {
 
     private static final Argument<String> SNAPSHOT = Argument.required(
             "snapshot", ValueTypes.FILE.completing(CompletionKind.SNAPSHOT), "a file that snapshot save wrote");
@@ -40,23 +41,24 @@ public final class RecoveryCommands implements CommandGroup {
             ValueTypes.TEXT.named("member").completing(CompletionKind.HOST),
             "leaves out a member whose host is gone");
 
-    private final ClusterChoice choice;
-    private final SnapshotFolder folder;
-    private final Supplier<OperationRunner> operations;
-    private final Supplier<Passphrases> passphrases;
-    private final Clock clock;
+    private static final Flag<List<String>> HOST = Flag.repeated(
+            "host",
+            ValueTypes.TEXT.named("member=address").completing(CompletionKind.HOST),
+            "puts a member whose host is gone on a new host; the cluster file follows");
 
-    public RecoveryCommands(
-            ClusterChoice choice,
-            SnapshotFolder folder,
-            Supplier<OperationRunner> operations,
-            Supplier<Passphrases> passphrases,
-            Clock clock) {
-        this.choice = choice;
-        this.folder = folder;
-        this.operations = operations;
-        this.passphrases = passphrases;
-        this.clock = clock;
+    private static final String AUTH = """
+    Logs in as root with a temporary certificate of the cluster's CA, sets the password that you type, and tries it. \
+    No member is restarted, no data is lost, and authentication stays enabled.
+      recover auth
+      recover auth prod --new-password-file root.txt --yes\
+    """;
+
+    private final SharedServices shared;
+    private final ClusterChoice choice;
+
+    RecoveryCommands(SharedServices shared) {
+        this.shared = shared;
+        this.choice = new ClusterChoice(shared.home(), shared.sessions());
     }
 
     @Override
@@ -71,7 +73,7 @@ public final class RecoveryCommands implements CommandGroup {
                             Old data is never deleted. If the command is interrupted, run it again.
 
                               recover restore backup.db
-                              recover restore backup.db prod --dry-run\
+                              recover restore backup.db prod --host etcd1=10.0.1.1 --without etcd3\
                             """)
                         .arguments(SNAPSHOT, ClusterChoice.NAME)
                         .runs(this::restore),
@@ -88,35 +90,78 @@ public final class RecoveryCommands implements CommandGroup {
                               recover force-new-cluster prod --without etcd2 --without etcd3\
                             """)
                         .arguments(ClusterChoice.NAME)
-                        .runs(this::forceNewCluster));
+                        .runs(this::forceNewCluster),
+                authentication());
+    }
+
+    private CommandSpec authentication() {
+        return common("recover auth", "Sets a new password for root if nobody can log in")
+                .details(AUTH)
+                .effect(Effect.DISRUPTS)
+                .arguments(ClusterChoice.NAME)
+                .flags(NewPasswordFlags.FILE, NewPasswordFlags.ENVIRONMENT)
+                .runs(this::setPassword);
     }
 
     private CommandSpec.Builder command(String words, String summary) {
+        return common(words, summary)
+                .effect(Effect.DESTROYS)
+                .flags(WITHOUT, HOST, BUMP, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+    }
+
+    private CommandSpec.Builder common(String words, String summary) {
         return CommandSpec.named(words, summary)
                 .group("Recovery")
                 .longRunning()
-                .effect(Effect.DESTROYS)
                 .changes(choice::target)
-                .flags(ClusterChoice.FILE, WITHOUT, BUMP, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
-                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+                .flags(ClusterChoice.FILE, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT);
+    }
+
+    private void setPassword(Invocation line) throws Exception {
+        Lazy<String> password = new Lazy<>(() -> shared.passphrases().newPassword(line, RootCertificate.USER));
+        shared.operations()
+                .run(
+                        line,
+                        choice.cluster(line),
+                        new RecoverAuthentication(password, shared.passphrases().once(line)));
     }
 
     private void restore(Invocation line) throws Exception {
-        KnownCluster cluster = choice.cluster(line);
+        KnownCluster cluster = onNewHosts(line);
         Recovery recovery = recovery(line, cluster);
+        var folder = new SnapshotFolder(shared.home(), shared.sessions(), shared.clock());
         VerifiedSnapshot snapshot = VerifiedSnapshot.of(Path.of(folder.resolved(line.get(SNAPSHOT))));
-        operations.get().run(line, cluster, new RestoreCluster(cluster, snapshot, recovery));
+        run(line, cluster, new RestoreCluster(cluster, snapshot, recovery));
     }
 
     private void forceNewCluster(Invocation line) throws Exception {
+        KnownCluster cluster = onNewHosts(line);
+        run(line, cluster, new ForceNewCluster(cluster.spec().name(), recovery(line, cluster)));
+    }
+
+    /** Afterwards the saved connection follows members that have new addresses. */
+    private void run(Invocation line, KnownCluster cluster, ClusterOperation recovery) throws Exception {
+        boolean moves = cluster.hasNewAddresses();
+        shared.operations().run(line, cluster, recovery);
+        if (moves && !line.dryRun()) {
+            shared.clusterContexts()
+                    .update(cluster.spec().name(), shared.operations().connection(cluster));
+        }
+    }
+
+    private KnownCluster onNewHosts(Invocation line) {
         KnownCluster cluster = choice.cluster(line);
-        operations.get().run(line, cluster, new ForceNewCluster(cluster.spec().name(), recovery(line, cluster)));
+        for (String word : line.get(HOST)) {
+            NodeSpec member = NodeSpec.parse(word);
+            cluster = cluster.with(text -> text.withAddress(member.name(), member.address()));
+        }
+        return cluster;
     }
 
     private Recovery recovery(Invocation line, KnownCluster cluster) {
         List<String> without = line.get(WITHOUT);
         Set<String> gone = without.isEmpty() ? Set.of() : cluster.members(without);
-        PlanOptions options = new PlanOptions(true, true, passphrases.get().once(line));
-        return new Recovery(options, line.get(BUMP), RandomToken.next(), gone, clock);
+        PlanOptions options = new PlanOptions(true, true, shared.passphrases().once(line));
+        return new Recovery(options, line.get(BUMP), RandomToken.next(), gone, shared.clock());
     }
 }

@@ -3,8 +3,6 @@ package dev.quorate.recover.plan;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
-import dev.quorate.operation.ClusterChoice;
-import dev.quorate.snapshot.SnapshotFolder;
 import java.util.List;
 
 /** Commands that rebuild a lost cluster. */
@@ -12,11 +10,6 @@ public record RecoveryPlansFeature(SharedServices shared) implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
-        return List.of(new RecoveryCommands(
-                new ClusterChoice(shared.home(), shared.sessions()),
-                new SnapshotFolder(shared.home(), shared.sessions(), shared.clock()),
-                shared::operations,
-                shared::passphrases,
-                shared.clock()));
+        return List.of(new RecoveryCommands(shared));
     }
 }

@@ -1,11 +1,9 @@
 package dev.quorate.recover.plan;
 
-import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.Member;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
-import dev.quorate.failure.Refusal;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.Node;
@@ -52,19 +50,31 @@ final class VerifyNewCluster implements Step {
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            long id = clusterId(client);
+            long id = only(client.endpoints().stream()
+                    .map(endpoint ->
+                            client.maintenance().status(endpoint).header().clusterId())
+                    .collect(Collectors.toSet()));
             requireMembers(client);
-            note = "cluster %s, revision %d".formatted(Long.toHexString(id), revision(client)) + writeAndRead();
+            note = "cluster %x, revision %d".formatted(id, revision(client));
+            new WriteReadCheck(cluster.name(), nodes, cluster.clients(), cluster.settings()).apply();
+        } catch (OperatorException e) {
+            if (!e.failure().refusal().isAboutLogin()) {
+                throw e;
+            }
+            note = "cluster %x; not written to, because authentication is enabled".formatted(clusterIdOnDisk());
         }
         verified = true;
     }
 
-    private static long clusterId(EtcdClient client) {
-        Set<Long> ids = new TreeSet<>();
-        for (Endpoint endpoint : client.endpoints()) {
-            ids.add(client.maintenance().status(endpoint).header().clusterId());
-        }
-        if (ids.size() > 1) {
+    /** With authentication, some releases tell their status only to root. */
+    private long clusterIdOnDisk() throws InterruptedException {
+        return only(Survivors.of(nodes, nodes.size()).found().stream()
+                .map(member -> member.data().clusterId())
+                .collect(Collectors.toSet()));
+    }
+
+    private static long only(Set<Long> ids) {
+        if (ids.size() != 1) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "the members are in different clusters: "
@@ -91,20 +101,6 @@ final class VerifyNewCluster implements Step {
                     ExitCode.ERROR,
                     "the members are %s, not %s".formatted(String.join(", ", found), String.join(", ", expected)),
                     "member list shows them");
-        }
-    }
-
-    /** With authentication, only a user of the restored data can write. */
-    private String writeAndRead() throws InterruptedException {
-        try {
-            new WriteReadCheck(cluster.name(), nodes, cluster.clients(), cluster.settings()).apply();
-            return "";
-        } catch (OperatorException e) {
-            if (Set.of(Refusal.NOT_LOGGED_IN, Refusal.NOT_PERMITTED, Refusal.WRONG_PASSWORD)
-                    .contains(e.failure().refusal())) {
-                return "; not written to, because authentication is enabled: log in with a password of the restored data";
-            }
-            throw e;
         }
     }
 

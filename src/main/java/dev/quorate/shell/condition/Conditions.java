@@ -130,17 +130,8 @@ public final class Conditions {
 
     /** Whether waiting may help against {@code failure}: members do not answer, or have no leader. */
     private static boolean mayPass(Failure failure) {
-        return switch (failure.refusal()) {
-            case NOT_LOGGED_IN, WRONG_PASSWORD, NOT_PERMITTED -> false;
-            case NONE,
-                    UNANSWERED,
-                    MEMBERS_NOT_CONNECTED,
-                    MEMBERS_NOT_STARTED,
-                    LEARNER_BEHIND,
-                    NO_MEMBER,
-                    NO_LEARNER,
-                    COMPACTED -> failure.exitCode() == ExitCode.BAD_CONNECTION || failure.exitCode() == ExitCode.ERROR;
-        };
+        return !failure.refusal().isAboutLogin()
+                && (failure.exitCode() == ExitCode.BAD_CONNECTION || failure.exitCode() == ExitCode.ERROR);
     }
 
     private static String reason(String found) {

@@ -31,7 +31,8 @@ class CheckLeftOutTest {
                 .isInstanceOfSatisfying(
                         StepState.Blocked.class,
                         blocked -> assertThat(blocked.reason())
-                                .isEqualTo("b, c still serve the cluster, although --without leaves them out"));
+                                .isEqualTo(
+                                        "b, c still serve the cluster, although the recovery leaves their hosts out"));
     }
 
     @Test

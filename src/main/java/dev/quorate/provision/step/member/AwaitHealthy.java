@@ -8,6 +8,7 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
+import dev.quorate.health.Metrics;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.LogReason;
@@ -24,6 +25,8 @@ public record AwaitHealthy(
         implements Step {
 
     public static final String TITLE = "wait until healthy";
+
+    private static final String HAS_LEADER = "etcd_server_has_leader";
 
     public AwaitHealthy {
         nodes = List.copyOf(nodes);
@@ -122,12 +125,27 @@ public record AwaitHealthy(
                 }
                 leader = known;
             } catch (OperatorException e) {
+                if (e.failure().refusal().isAboutLogin() && hasLeader(client, endpoint)) {
+                    continue;
+                }
                 return serveElsewhere(client)
                         ? Optional.empty()
                         : Optional.of(e.failure().what());
             }
         }
         return Optional.empty();
+    }
+
+    /** By its metrics, which need no login: restored data can have users whose passwords are not known here. */
+    private static boolean hasLeader(EtcdClient client, Endpoint endpoint) {
+        try {
+            return Metrics.parse(client.metrics(endpoint), List.of(HAS_LEADER))
+                            .value(HAS_LEADER)
+                            .orElse(0.0)
+                    > 0;
+        } catch (OperatorException e) {
+            return false;
+        }
     }
 
     /**

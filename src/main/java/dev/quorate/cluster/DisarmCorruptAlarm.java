@@ -1,0 +1,41 @@
+package dev.quorate.cluster;
+
+import dev.quorate.etcd.Alarm;
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.plan.Step;
+import dev.quorate.plan.StepState;
+import dev.quorate.provision.node.RunningCluster;
+import java.util.List;
+
+/** Disarms the alarm CORRUPT, with which etcd refuses all reads and writes. */
+record DisarmCorruptAlarm(RunningCluster cluster) implements Step {
+    @Override
+    public String title() {
+        return "disarm alarm CORRUPT";
+    }
+
+    @Override
+    public String target() {
+        return cluster.name();
+    }
+
+    @Override
+    public StepState inspect() {
+        try (EtcdClient client = cluster.connect()) {
+            return raised(client).isEmpty() ? StepState.done() : StepState.needed("it stops reads and writes");
+        }
+    }
+
+    @Override
+    public void apply() {
+        try (EtcdClient client = cluster.connect()) {
+            raised(client).forEach(client.maintenance()::disarm);
+        }
+    }
+
+    private static List<Alarm> raised(EtcdClient client) {
+        return client.maintenance().alarms().alarms().stream()
+                .filter(alarm -> alarm.type() == Alarm.Type.CORRUPT)
+                .toList();
+    }
+}

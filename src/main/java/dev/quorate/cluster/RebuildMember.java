@@ -1,0 +1,72 @@
+package dev.quorate.cluster;
+
+import dev.quorate.command.Invocation;
+import dev.quorate.guard.Risk;
+import dev.quorate.operation.ClusterOperation;
+import dev.quorate.operation.JoinedMembers;
+import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.OperationContext;
+import dev.quorate.plan.PlanReport;
+import dev.quorate.plan.Stage;
+import dev.quorate.plan.Step;
+import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.node.RunningCluster;
+import dev.quorate.provision.step.member.MoveLeader;
+import dev.quorate.provision.step.member.StopMember;
+import dev.quorate.spec.ClusterSpec;
+import dev.quorate.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Replaces the data of a member by that of the majority. Unlike a plain replacement, it proves first that the others agree, and
+ * stops the member at once, because clients can read wrong data from it.
+ */
+record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
+    @Override
+    public String name() {
+        return replacement.name();
+    }
+
+    private String member() {
+        return replacement.member().name();
+    }
+
+    @Override
+    public List<NodeSpec> hosts(ClusterSpec cluster) {
+        return replacement.hosts(cluster);
+    }
+
+    @Override
+    public Optional<Step> check(NodeLayout layout, Set<String> unreachable) {
+        return replacement.check(layout, unreachable);
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        boolean hasOldData = JoinedMembers.of(cluster.home()).has(member());
+        return Stage.sequence(hasOldData ? isolate(cluster) : List.of(), replacement.plan(cluster));
+    }
+
+    private List<Stage> isolate(OperationContext cluster) {
+        RunningCluster others = cluster.etcd(cluster.currentBut(member()));
+        return List.of(
+                Stage.of(new CheckMajority(member(), others)),
+                Stage.of(new MoveLeader(member(), others)),
+                Stage.parallel(cluster.reached(), layout -> new StopMember(layout.node())),
+                Stage.of(new DisarmCorruptAlarm(others)));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return replacement.risk(preview);
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        line.note(
+                "%1$s has the data of the majority, of which nothing was lost; what only %1$s had is moved aside on its host"
+                        .formatted(member()));
+    }
+}

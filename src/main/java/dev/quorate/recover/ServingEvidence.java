@@ -1,0 +1,114 @@
+package dev.quorate.recover;
+
+import dev.quorate.etcd.Bytes;
+import dev.quorate.etcd.Endpoint;
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.etcd.KeyRange;
+import dev.quorate.etcd.RangeRequest;
+import dev.quorate.failure.Failure;
+import dev.quorate.failure.OperatorException;
+import dev.quorate.health.ClusterState;
+import dev.quorate.health.MemberHashes;
+import dev.quorate.health.Metrics;
+import dev.quorate.health.MetricsPeriod;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.time.Sleeper;
+import dev.quorate.x509.PemFiles;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What can be wrong although all members serve.
+ *
+ * @param refusal why etcd does not know who this client is
+ * @param syncs the mean time that each member takes to sync its log, in seconds, by its name
+ */
+record ServingEvidence(
+        Optional<Failure> refusal, MemberHashes hashes, Map<String, Double> syncs, Optional<MassDeletion> deletion) {
+    static final ServingEvidence NONE =
+            new ServingEvidence(Optional.empty(), MemberHashes.NONE, Map.of(), Optional.empty());
+
+    private static final String SYNC = "etcd_disk_wal_fsync_duration_seconds";
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final int FEWEST_SYNCS = 3;
+
+    static ServingEvidence of(EtcdClient client, EtcdSettings settings, ClusterState state)
+            throws InterruptedException {
+        Duration deadline = settings.timeouts().command();
+        Optional<Failure> refusal = refusal(client, settings);
+        List<Metrics> before = metrics(client, state, deadline);
+        MemberHashes hashes = MemberHashes.of(client, state.members(), deadline);
+        Optional<MassDeletion> deletion = refusal.isPresent() ? Optional.empty() : deletion(client, state, deadline);
+        Sleeper.real().sleep(PERIOD);
+        List<Metrics> after = metrics(client, state, deadline);
+        Map<String, Double> syncs = new TreeMap<>();
+        for (int i = 0; i < after.size(); i++) {
+            String name = state.members().get(i).name();
+            meanSync(before.get(i), after.get(i)).ifPresent(seconds -> syncs.put(name, seconds));
+        }
+        return new ServingEvidence(refusal, hashes, syncs, deletion);
+    }
+
+    /** Between the two readings or, if there were too few syncs, since the member started. */
+    static Optional<Double> meanSync(Metrics before, Metrics after) {
+        return Stream.of(before, Metrics.NONE)
+                .map(from -> new MetricsPeriod(from, after, PERIOD))
+                .filter(period -> period.rise(SYNC + "_count", _ -> true) >= FEWEST_SYNCS)
+                .map(period -> period.rise(SYNC + "_sum", _ -> true) / period.rise(SYNC + "_count", _ -> true))
+                .findFirst();
+    }
+
+    private static List<Metrics> metrics(EtcdClient client, ClusterState state, Duration deadline)
+            throws InterruptedException {
+        List<Endpoint> endpoints = state.members().stream()
+                .map(member -> member.endpoint().orElseThrow())
+                .toList();
+        return EndpointQuery.ask(
+                        endpoints, deadline, endpoint -> Metrics.parse(client.metrics(endpoint), List.of(SYNC)))
+                .stream()
+                .map(reply -> reply.value().orElse(Metrics.NONE))
+                .toList();
+    }
+
+    private static Optional<MassDeletion> deletion(EtcdClient client, ClusterState state, Duration deadline)
+            throws InterruptedException {
+        long revision =
+                state.members().getFirst().status().orElseThrow().header().revision();
+        try {
+            return MassDeletion.before(revision, client, deadline);
+        } catch (OperatorException e) {
+            return Optional.empty(); // the user may not read all keys, or the history has been compacted
+        }
+    }
+
+    /** Some releases tell anybody their status. A user with few permissions is not locked out, and may ask for its own roles. */
+    private static Optional<Failure> refusal(EtcdClient client, EtcdSettings settings) {
+        if (settings.credentials().isPresent()) {
+            return Optional.empty();
+        }
+        Optional<String> user = settings.tls()
+                .certificate()
+                .flatMap(
+                        file -> PemFiles.certificates(file).getFirst().subject().commonName());
+        return failureOf(() -> client.keys()
+                        .range(RangeRequest.of(KeyRange.single(Bytes.of("health")))
+                                .withSerializable(true)))
+                .filter(failure -> failure.refusal().isAboutLogin())
+                .filter(_ -> user.isEmpty()
+                        || failureOf(() -> client.access().rolesOf(user.get())).isPresent());
+    }
+
+    private static Optional<Failure> failureOf(Runnable call) {
+        try {
+            call.run();
+            return Optional.empty();
+        } catch (OperatorException e) {
+            return Optional.of(e.failure());
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dev.quorate.recover.plan;
+
+import dev.quorate.command.Invocation;
+import dev.quorate.guard.Risk;
+import dev.quorate.operation.ClusterOperation;
+import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.OperationContext;
+import dev.quorate.plan.PlanReport;
+import dev.quorate.plan.Stage;
+import dev.quorate.spec.ClusterSpec;
+import dev.quorate.spec.NodeSpec;
+import dev.quorate.x509.PassphraseSource;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Lets the operator log in again after the password of root was lost. It needs no host and restarts nothing.
+ *
+ * @param password returns the new one, the same each time
+ */
+record RecoverAuthentication(Supplier<String> password, PassphraseSource passphrases) implements ClusterOperation {
+    @Override
+    public String name() {
+        return "recover auth";
+    }
+
+    @Override
+    public List<NodeSpec> hosts(ClusterSpec cluster) {
+        return List.of();
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        return List.of(Stage.of(
+                new SetRootPassword(new RootCertificate(cluster.etcd(), cluster.pki(), passphrases), password)));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption("root gets a new password: programs that log in with the old one will be refused");
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        line.note("no data was lost, and other users are unchanged; log in: set user root");
+    }
+}

@@ -1,0 +1,81 @@
+package dev.quorate.recover.plan;
+
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
+import dev.quorate.plan.Step;
+import dev.quorate.plan.StepState;
+import dev.quorate.provision.node.RunningCluster;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Gives root a new password, and proves it by a login. Authentication stays enabled all the time. */
+final class SetRootPassword implements Step {
+    private final RootCertificate root;
+    private final RunningCluster cluster;
+    private final Supplier<String> password;
+    private boolean proven;
+
+    SetRootPassword(RootCertificate root, Supplier<String> password) {
+        this.root = root;
+        this.cluster = root.cluster();
+        this.password = password;
+    }
+
+    @Override
+    public String title() {
+        return "set password of root";
+    }
+
+    @Override
+    public String target() {
+        return cluster.name();
+    }
+
+    @Override
+    public StepState inspect() {
+        if (proven) {
+            return StepState.done();
+        }
+        if (!refuses(cluster.settings())) {
+            return StepState.blocked(
+                    "authentication is disabled, or this connection has the role root",
+                    "to change the password, run user passwd root");
+        }
+        if (!root.canBeIssued()) {
+            return StepState.blocked(
+                    "the key of the CA is not in " + root.store().directory(),
+                    "import it with pki import; if it is lost, first run recover certificates " + cluster.name()
+                            + " --new-ca");
+        }
+        return StepState.needed(
+                "with the key of the CA",
+                List.of("issue a temporary certificate for root", "user passwd root", "log in with the new password"));
+    }
+
+    private boolean refuses(EtcdSettings settings) {
+        try (EtcdClient client = cluster.clients().connect(settings)) {
+            client.access().users();
+            return false;
+        } catch (OperatorException e) {
+            if (e.failure().refusal().isAboutLogin()) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void apply() {
+        root.use(client -> client.access().changePassword(RootCertificate.USER, password.get()));
+        if (refuses(cluster.settings()
+                .withCredentials(new EtcdSettings.Credentials(RootCertificate.USER, password.get())))) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "root cannot log in with a password, probably because it was added with --no-password",
+                    "log in with a certificate: pki issue root --profile client");
+        }
+        proven = true;
+    }
+}

@@ -1,0 +1,178 @@
+package dev.quorate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.pki.store.PkiStore;
+import dev.quorate.pki.store.StoreRenewals;
+import dev.quorate.remote.Host;
+import dev.quorate.spec.NodeSpec;
+import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.x509.Certificate;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One real cluster goes through one disaster after another, and is repaired each time by what {@code recover} says to type. */
+@Timeout(300)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RecoverIT {
+    private static final String VALUE = "a-value-that-every-member-has";
+
+    @TempDir
+    private static Path home;
+
+    private static LocalCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = LocalCluster.of(home, 3).running(System.getProperty("etcd.version", EtcdBinaries.V3_5));
+        cluster.up();
+        type("cluster up lab --yes; put kept " + VALUE);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    @Order(1)
+    void namesAPrefixThatWasJustDeleted() {
+        type(IntStream.range(0, 12).mapToObj(n -> "put '/my app/" + n + "' 1; ").collect(Collectors.joining())
+                + "del '/my app/' --prefix --yes; put later 1");
+
+        type(advice("healthy") + " --yes");
+
+        assertThat(cluster.missing(List.of("/my app/0", "/my app/11", "later"))).isEmpty();
+    }
+
+    @Test
+    @Order(2)
+    void rebuildsAMemberThatServesWrongDataButNoOther() throws Exception {
+        cluster.host("etcd2").services().stop("etcd");
+        Path database = cluster.host("etcd2").root().resolve("var/lib/etcd/member/snap/db");
+        Files.writeString(
+                database,
+                Files.readString(database, StandardCharsets.ISO_8859_1).replace(VALUE, VALUE.replace('a', 'b')),
+                StandardCharsets.ISO_8859_1);
+        type("cluster up --yes");
+
+        assertThat(run("recover member etcd1 --yes").error())
+                .anyMatch(line -> line.contains("the other members differ"));
+        type(advice("a member has damaged data") + " --yes");
+
+        assertThat(type("recover; get kept")).contains(VALUE);
+    }
+
+    @Test
+    @Order(3)
+    void replacesACaWhoseKeyIsLostOnlyIfToldTo() throws Exception {
+        PkiStore past = cluster.known().pki(Clock.offset(Clock.systemUTC(), Duration.ofDays(-4000)));
+        expireAll(past);
+        Files.delete(past.authorityKeyFile());
+
+        assertThat(run("recover certificates --yes").error()).anyMatch(line -> line.contains("--new-ca"));
+        assertThat(type("recover certificates --new-ca --yes; get kept")).contains(VALUE);
+    }
+
+    @Test
+    @Order(4)
+    void renewsAnExpiredCaWithItsKey() throws Exception {
+        PkiStore past = cluster.known().pki(Clock.offset(Clock.systemUTC(), Duration.ofDays(-4000)));
+        Certificate before = past.authorityCertificate();
+        expireAll(past);
+
+        assertThat(type(advice("certificates have expired") + " --yes; get kept"))
+                .contains(VALUE);
+        assertThat(past.authorityHasKeyOf(before)).isTrue();
+    }
+
+    @Test
+    @Order(5)
+    void letsRootInAgain() {
+        type("user add root:forgotten; user grant-role root root");
+        try (EtcdClient client = cluster.connect()) {
+            client.access().enable();
+        }
+
+        assertThat(run("recover --user root:guessed").output()).contains("do: recover auth");
+        type(advice("etcd refuses this user") + " --new-password-env NEW --yes");
+
+        assertThat(type("get kept --user root:remembered")).contains(VALUE);
+        assertThat(run("get kept").status()).isNotZero();
+        assertThat(cluster.known().home().directory()).isDirectoryNotContaining("glob:**.pem");
+    }
+
+    @Test
+    @Order(6)
+    void restoresTheNewestUndamagedSnapshotWithItsUsersOnANewHost() throws Exception {
+        Path damaged = cluster.known().home().directory().resolve("snapshots/damaged.db");
+        type("snapshot save --user root:remembered");
+        Files.write(damaged, new byte[4096 + 32]);
+        cluster.close();
+        for (NodeSpec member : cluster.known().spec().members()) {
+            Host host = cluster.host(member.name());
+            host.files().delete(host.root().resolve("var"));
+        }
+        String address = cluster.known().member("etcd1").address() + "9";
+
+        type(advice("data lost") + " --host etcd1=" + address + " --yes");
+
+        assertThat(type("get kept --user root:remembered; endpoint status --user root:remembered"))
+                .contains(VALUE, address);
+        assertThat(run("get kept").status()).isNotZero();
+    }
+
+    private static void expireAll(PkiStore past) throws InterruptedException {
+        var renewals = new StoreRenewals(past);
+        renewals.renew(renewals.renewAuthority(past.authority(PkiStore.NO_PASSPHRASE)), past.certificates(), false);
+        for (NodeSpec member : cluster.known().spec().members()) {
+            cluster.install(member);
+        }
+        cluster.close();
+        cluster.host("etcd1").services().start("etcd");
+    }
+
+    /** The command that {@code recover} recommends. */
+    private static String advice(String condition) {
+        String said = run("recover").output();
+        assertThat(said).contains("lab: " + condition, "do: ");
+        return said.lines()
+                .filter(line -> line.startsWith("do: "))
+                .findFirst()
+                .orElseThrow()
+                .substring("do: ".length());
+    }
+
+    private static String type(String lines) {
+        Program.Result result = run(lines);
+        assertThat(result.status())
+                .as("%s%n%s%s", lines, result.output(), String.join("\n", result.error()))
+                .isZero();
+        return result.output();
+    }
+
+    private static Program.Result run(String lines) {
+        Program program = new Program(home).with("NEW", "remembered");
+        for (String variable : List.of("HOME", "PATH", "QUORATE_CACHE")) {
+            Optional.ofNullable(System.getenv(variable)).ifPresent(value -> program.with(variable, value));
+        }
+        return program.run("-c", lines);
+    }
+}
