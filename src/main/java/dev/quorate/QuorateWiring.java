@@ -10,6 +10,7 @@ import dev.quorate.etcd.grpc.JetcdClients;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.hosts.HostsFeature;
+import dev.quorate.kube.KubeFeature;
 import dev.quorate.kv.KvFeature;
 import dev.quorate.lease.LeaseFeature;
 import dev.quorate.lock.LockFeature;
@@ -54,6 +55,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new WatchFeature(shared),
                 new LeaseFeature(shared),
                 new LockFeature(shared),
+                new KubeFeature(shared),
                 new MemberFeature(shared),
                 new AccessFeature(shared),
                 clusters,

@@ -65,7 +65,8 @@ class ArchitectureTest {
             "x509");
 
     /** Parts of a feature that know only a file format, so that building blocks may read it, too. */
-    private static final Set<String> FORMATS = Set.of("dev.quorate.snapshot.bolt", "dev.quorate.snapshot.store");
+    private static final Set<String> FORMATS =
+            Set.of("dev.quorate.snapshot.bolt", "dev.quorate.snapshot.store", "dev.quorate.kube.value");
 
     private static final JavaClasses PROGRAM = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 final class Program {
 
     private final Map<String, String> environment = new HashMap<>();
+    private Surface surface = Surface.PIPE;
     private Consumer<String> listener = note -> {};
     private Supplier<ByteArrayOutputStream> outputs = ByteArrayOutputStream::new;
 
@@ -42,6 +43,12 @@ final class Program {
 
     /** What a run came to. */
     record Result(int status, String output, List<String> error) {}
+
+    /** Writes results as for a terminal of 80 columns. */
+    Program atTerminal() {
+        surface = Surface.terminal(80);
+        return this;
+    }
 
     Program with(String variable, String value) {
         environment.put(variable, value);
@@ -92,7 +99,7 @@ final class Program {
                     error.add(line);
                     listener.accept(line);
                 },
-                Surface.PIPE,
+                surface,
                 new StreamQuestions(in, false));
         int status = QuorateApplication.run(new ProgramStart(List.of(words), environment, streams, false));
         return new Result(status, out.toString(StandardCharsets.UTF_8), error);

@@ -9,6 +9,7 @@ import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.etcd.Bytes;
+import dev.quorate.output.OutputFormat;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
 import dev.quorate.undo.KeyChanges;
@@ -78,7 +79,7 @@ public final class KeyHistoryCommands implements CommandGroup {
                 Bytes.of(line.get(KEY)),
                 limit,
                 sessions.current().etcd().timeouts().command());
-        line.print(new KeyHistoryView(found, line.hex()));
+        line.print(new KeyHistoryView(found, line.hex(), line.format() == OutputFormat.AUTO));
         found.remarks().forEach(line::note);
     }
 

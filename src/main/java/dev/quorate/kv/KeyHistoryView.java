@@ -3,15 +3,17 @@ package dev.quorate.kv;
 import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.WatchEvent;
 import dev.quorate.etcd.view.KeyValueView;
+import dev.quorate.kube.value.KubeValue;
 import dev.quorate.output.LineSink;
 import dev.quorate.output.Table;
 import dev.quorate.output.Tree;
 import dev.quorate.output.View;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The versions of a key, oldest first. They have no times, because etcd does not record any. */
-record KeyHistoryView(KeyHistory.Found history, boolean hex) implements View {
+record KeyHistoryView(KeyHistory.Found history, boolean hex, boolean decodes) implements View {
 
     private static final List<String> COLUMNS = List.of("revision", "event", "version", "lease", "value");
 
@@ -58,7 +60,12 @@ record KeyHistoryView(KeyHistory.Found history, boolean hex) implements View {
                 word(version).toLowerCase(Locale.ROOT),
                 deleted ? "" : Long.toString(keyValue.version()),
                 keyValue.lease() == 0 ? "" : Long.toHexString(keyValue.lease()),
-                deleted ? "" : KeyValueView.cell(keyValue.value(), hex));
+                deleted ? "" : value(keyValue));
+    }
+
+    private String value(KeyValue keyValue) {
+        Optional<String> summary = decodes && !hex ? KubeValue.summary(keyValue) : Optional.empty();
+        return summary.orElseGet(() -> KeyValueView.cell(keyValue.value(), hex));
     }
 
     @Override

@@ -17,6 +17,11 @@ public interface LineSink {
         return false;
     }
 
+    /** Whether values may be decoded for a reader: at a terminal, if neither a format nor a release of etcdctl is chosen. */
+    default boolean decodes() {
+        return false;
+    }
+
     default void line(byte[] bytes) {
         write(bytes);
         write(new byte[] {'\n'});

@@ -52,18 +52,19 @@ public final class ViewWriter {
 
     private void write(View view, OutputFormat format, OutputStream target) throws IOException {
         var buffer = new BufferedOutputStream(target, BUFFER_BYTES);
-        render(view, format.resolve(view, surface), new BufferedSink(buffer, target));
+        render(view, format, new BufferedSink(buffer, target));
         buffer.flush();
     }
 
     private void render(View view, OutputFormat format, LineSink sink) {
-        switch (format) {
-            case AUTO, SIMPLE -> view.lines(textual(sink));
+        boolean decodes = format == OutputFormat.AUTO && compat == Compat.AUTO && surface.terminal();
+        switch (format.resolve(view, surface)) {
+            case AUTO, SIMPLE -> view.lines(textual(sink, decodes));
             case FIELDS -> view.fields(textual(sink));
             case JSON -> json(view, sink);
             case YAML -> yaml(view, sink);
             case TABLE -> table(view, sink);
-            case PROTOBUF -> view.protobuf(new CompatSink(sink, compat, hexIds));
+            case PROTOBUF -> view.protobuf(new CompatSink(sink, compat, hexIds, false));
         }
     }
 
@@ -101,7 +102,11 @@ public final class ViewWriter {
     }
 
     private LineSink textual(LineSink sink) {
-        return new CompatSink(surface.terminal() ? new Seen(sink, surface) : sink, compat, hexIds);
+        return textual(sink, false);
+    }
+
+    private LineSink textual(LineSink sink, boolean decodes) {
+        return new CompatSink(surface.terminal() ? new Seen(sink, surface) : sink, compat, hexIds, decodes);
     }
 
     /** Makes control characters visible in lines for a terminal. */
@@ -163,7 +168,7 @@ public final class ViewWriter {
     }
 
     /** A sink that knows which release it writes for. */
-    private record CompatSink(LineSink sink, Compat compat, boolean hexIds) implements LineSink {
+    private record CompatSink(LineSink sink, Compat compat, boolean hexIds, boolean decodes) implements LineSink {
         @Override
         public void write(byte[] bytes) {
             sink.write(bytes);

@@ -6,17 +6,28 @@ import java.util.Iterator;
 import java.util.Map.Entry;
 
 /** Writes a tree as block-style YAML for people: bytes that are printable text are shown as text. Streams its output. */
-final class YamlRenderer {
+public final class YamlRenderer {
 
     private static final int STEP = 2;
 
     private final LineSink out;
+    private final boolean kubectl;
 
     YamlRenderer(LineSink out) {
-        this.out = out;
+        this(out, false);
     }
 
-    void write(Tree tree) {
+    private YamlRenderer(LineSink out, boolean kubectl) {
+        this.out = out;
+        this.kubectl = kubectl;
+    }
+
+    /** Writes in kubectl's style: lists are not indented, and text has quotes only where YAML needs them. */
+    public static YamlRenderer likeKubectl(LineSink out) {
+        return new YamlRenderer(out, true);
+    }
+
+    public void write(Tree tree) {
         node(tree, 0, "", "");
     }
 
@@ -31,7 +42,10 @@ final class YamlRenderer {
         switch (tree) {
             case Tree.Fields fields -> fields(fields.entries().iterator(), indent, beforeScalar, beforeBlock);
             case Tree.Array array -> items(array.items().iterator(), indent, beforeScalar, beforeBlock);
-            case Tree.Text text -> line(beforeScalar, YamlText.of(text.value(), indent));
+            case Tree.Text text ->
+                line(
+                        beforeScalar,
+                        kubectl ? YamlText.minimal(text.value(), indent) : YamlText.of(text.value(), indent));
             case Tree.Binary binary -> line(beforeScalar, binary(binary.value(), indent));
             case Tree.Number number -> line(beforeScalar, number.value().toString());
             case Tree.Bool bool -> line(beforeScalar, Boolean.toString(bool.value()));
@@ -48,7 +62,8 @@ final class YamlRenderer {
         while (entries.hasNext()) {
             Entry<String, Tree> entry = entries.next();
             text(lead + YamlText.key(entry.getKey()) + ":");
-            node(entry.getValue(), indent + STEP, " ", "\n" + " ".repeat(indent + STEP));
+            int inner = kubectl && entry.getValue() instanceof Tree.Array ? indent : indent + STEP;
+            node(entry.getValue(), inner, " ", "\n" + " ".repeat(inner));
             lead = " ".repeat(indent);
         }
     }

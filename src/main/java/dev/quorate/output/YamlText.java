@@ -23,6 +23,15 @@ public final class YamlText {
             + "|\\.([0-9_]+([eE][-+]?[0-9]+)?|(?i:inf|nan)|\\.\\.)"
             + "|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([Tt].*)?");
 
+    /** Text that YAML reads as a number, a time, a date, null or a merge key. */
+    private static final Pattern TYPED = Pattern.compile("[-+]?(0[xXoObB][0-9A-Fa-f_]+|\\.(?i:inf|nan)"
+            + "|([0-9][0-9_]*+(:[0-5]?[0-9])*+(\\.[0-9_]*+)?|\\.[0-9_]++)([eE][-+]?[0-9]+)?)"
+            + "|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([Tt ].*)?|~|<<|=|");
+
+    /** What YAML reads as syntax in text without quotes. */
+    private static final Pattern SYNTAX =
+            Pattern.compile("^([ ,\\[\\]{}#&*!|>'\"%@`]|[-?]( |$)|---|\\.\\.\\.)|:( |$)| #| $");
+
     private static final String PLAIN_PUNCTUATION = "_/.@+=,:-() ";
 
     private YamlText() {}
@@ -46,6 +55,16 @@ public final class YamlText {
             return text;
         }
         return isLiteral(text) ? literal(text, Math.max(indent, 2)) : quoted(text);
+    }
+
+    /** Like {@link #of}, with quotes only where YAML needs them. */
+    static String minimal(String text, int indent) {
+        if (!text.codePoints().allMatch(GoText::isPrintable)
+                || TYPED.matcher(text).matches()
+                || RESERVED.contains(text.toLowerCase(Locale.ROOT))) {
+            return of(text, indent);
+        }
+        return SYNTAX.matcher(text).find() ? "'" + text.replace("'", "''") + "'" : text;
     }
 
     /** Whether the bytes are text that a person can read. */

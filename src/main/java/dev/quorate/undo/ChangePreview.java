@@ -52,6 +52,11 @@ final class ChangePreview {
 
     private record Notes(Consumer<String> note) implements LineSink {
         @Override
+        public boolean decodes() {
+            return true;
+        }
+
+        @Override
         public void write(byte[] bytes) {
             throw new UnsupportedOperationException("changes come line by line");
         }

@@ -3,6 +3,7 @@ package dev.quorate.undo;
 import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.view.KeyValueView;
+import dev.quorate.kube.value.KubeValue;
 import dev.quorate.output.LineSink;
 import dev.quorate.output.MappedRows;
 import dev.quorate.output.Quoting;
@@ -62,14 +63,15 @@ public record KeyChangesView(Iterable<KeyChange> changes, boolean hex) implement
     @Override
     public void lines(LineSink out) {
         for (KeyChange change : changes) {
-            change.before().ifPresent(before -> out.change("- " + line(before)));
-            change.after().ifPresent(after -> out.change("+ " + line(after)));
+            change.before().ifPresent(before -> out.change("- " + line(before, out)));
+            change.after().ifPresent(after -> out.change("+ " + line(after, out)));
         }
     }
 
-    private String line(KeyValue state) {
+    private String line(KeyValue state, LineSink out) {
         String lease = state.lease() == 0 ? "" : " (lease " + Long.toHexString(state.lease()) + ")";
-        return word(state.key()) + " = " + word(state.value()) + lease;
+        Optional<String> summary = out.decodes() && !hex ? KubeValue.summary(state) : Optional.empty();
+        return word(state.key()) + " = " + summary.orElseGet(() -> word(state.value())) + lease;
     }
 
     private String word(Bytes bytes) {

@@ -2,7 +2,9 @@ package dev.quorate.etcd.view;
 
 import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.KeyValue;
+import dev.quorate.kube.value.KubeValue;
 import dev.quorate.output.GoText;
+import dev.quorate.output.IndentedJson;
 import dev.quorate.output.LineSink;
 import dev.quorate.output.ProtobufMessage;
 import dev.quorate.output.Quoting;
@@ -50,7 +52,20 @@ public final class KeyValueView {
         } else {
             out.word(keyValue.key().unsafeArray());
         }
-        line(keyValue.value(), hex, out);
+        value(keyValue, hex, out);
+    }
+
+    /** Writes the value. If {@code out} decodes, a Kubernetes object is written as YAML, and JSON is indented. */
+    static void value(KeyValue keyValue, boolean hex, LineSink out) {
+        if (hex || !out.decodes()) {
+            line(keyValue.value(), hex, out);
+            return;
+        }
+        KubeValue.of(keyValue)
+                .ifPresentOrElse(
+                        value -> value.show(out),
+                        () -> IndentedJson.of(keyValue.value().unsafeArray())
+                                .ifPresentOrElse(out::line, () -> line(keyValue.value(), false, out)));
     }
 
     /** Writes a key or value, as it is or in hexadecimal. */

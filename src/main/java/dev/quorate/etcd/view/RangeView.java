@@ -59,7 +59,7 @@ public record RangeView(RangePages range, Lines lines, boolean hex) implements V
         }
         for (KeyValue keyValue : range.keyValues()) {
             if (lines == Lines.VALUES) {
-                KeyValueView.line(keyValue.value(), hex, out);
+                KeyValueView.value(keyValue, hex, out);
             } else {
                 KeyValueView.lines(keyValue, hex, out);
             }

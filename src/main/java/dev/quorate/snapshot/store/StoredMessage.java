@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** A protobuf message, with its fields by number. */
 public final class StoredMessage {
@@ -16,7 +18,7 @@ public final class StoredMessage {
 
     private final byte[] bytes;
     private final int end;
-    private final Map<Integer, Long> numbers = new HashMap<>();
+    private final Map<Integer, List<Long>> numbers = new HashMap<>();
     private final Map<Integer, List<Slice>> parts = new HashMap<>();
     private int position;
 
@@ -39,7 +41,7 @@ public final class StoredMessage {
         long tag = varint();
         int number = (int) (tag >>> 3);
         switch ((int) tag & 7) {
-            case 0 -> numbers.put(number, varint());
+            case 0 -> numbers.computeIfAbsent(number, _ -> new ArrayList<>(1)).add(varint());
             case 1 -> slice(Long.BYTES);
             case 2 -> parts.computeIfAbsent(number, _ -> new ArrayList<>()).add(slice(varint()));
             case 5 -> slice(Integer.BYTES);
@@ -74,7 +76,20 @@ public final class StoredMessage {
 
     /** The value of a numeric field; 0 if it is not set. */
     public long number(int field) {
-        return numbers.getOrDefault(field, 0L);
+        List<Long> found = numbers(field);
+        return found.isEmpty() ? 0 : found.getLast();
+    }
+
+    /** Every value of a repeated numeric field that is not packed. */
+    public List<Long> numbers(int field) {
+        return numbers.getOrDefault(field, List.of());
+    }
+
+    /** The numbers of the numeric and bytes fields that are set, as a new set. */
+    public Set<Integer> fields() {
+        Set<Integer> fields = new TreeSet<>(numbers.keySet());
+        fields.addAll(parts.keySet());
+        return fields;
     }
 
     /** The value of a bytes field; empty if it is not set. */
@@ -88,7 +103,8 @@ public final class StoredMessage {
         return parts.getOrDefault(field, List.of());
     }
 
-    static Bytes bytes(Slice slice) {
+    /** A copy of the bytes of {@code slice}. */
+    public static Bytes bytes(Slice slice) {
         return Bytes.wrap(Arrays.copyOfRange(slice.page(), slice.offset(), slice.offset() + slice.length()));
     }
 }

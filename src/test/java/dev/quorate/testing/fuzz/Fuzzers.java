@@ -3,6 +3,7 @@ package dev.quorate.testing.fuzz;
 import dev.quorate.HostileEtcdFuzzer;
 import dev.quorate.authority.GivenCertificateFileFuzzer;
 import dev.quorate.authority.PkiFolderFuzzer;
+import dev.quorate.kube.value.KubeValueFuzzer;
 import dev.quorate.nodeconfig.ConfigurationFuzzer;
 import dev.quorate.output.VisibleTextFuzzer;
 import dev.quorate.provision.found.MemberFilesFuzzer;
@@ -26,6 +27,7 @@ public final class Fuzzers {
                 new ConfigurationFuzzer(),
                 new HostileEtcdFuzzer(),
                 new InventoryFuzzer(),
+                new KubeValueFuzzer(),
                 new MemberFilesFuzzer(),
                 new LineFuzzer(),
                 new OpenSslFileFuzzer(),
