@@ -6,7 +6,7 @@ _quorate_at() { # what may stand at a place among the command words
     words=() also=() flags=() kinds=()
     case $1 in
     '')
-        words=(connect use context protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host audit sandbox history help options version completion wait assert record every run exit)
+        words=(connect use context protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host audit sandbox history help options version completion wait assert record every run exit)
         also=(compact)
         flags=(--command --set --keep-going --echo --version)
         kinds=('--command=' '-c=' '--set=')
@@ -129,6 +129,26 @@ _quorate_at() { # what may stand at a place among the command words
     elect)
         flags=(--listen)
         kinds=('1=live' '2=')
+        ;;
+    kube)
+        words=(ls get masterleases)
+        also=(list)
+        ;;
+    'kube ls')
+        flags=(--namespace --rev --etcd-prefix)
+        kinds=('--namespace=' '-n=' '--rev=live' '--etcd-prefix=live' '1=')
+        ;;
+    'kube get')
+        flags=(--namespace --output --show-secrets --show-managed-fields --rev --etcd-prefix)
+        kinds=('--namespace=' '-n=' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--etcd-prefix=live' '1=' '2=')
+        ;;
+    'kube masterleases')
+        flags=(--etcd-prefix)
+        kinds=('--etcd-prefix=live')
+        ;;
+    'kube list')
+        flags=(--namespace --rev --etcd-prefix)
+        kinds=('--namespace=' '-n=' '--rev=live' '--etcd-prefix=live' '1=')
         ;;
     member)
         words=(list add remove update promote replace)
@@ -597,7 +617,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=')
         ;;
     help)
-        flags=(--man)
+        flags=(--man --markdown)
         kinds=('*=live')
         ;;
     options)

@@ -6,7 +6,7 @@ _quorate_at() { # what may stand at a place among the command words
     next=() also=() flags=() kinds=()
     case $1 in
     '')
-        next=('connect:Connects to a cluster and checks that it answers' 'use:Switches to a saved context, now and at later starts' 'context:list, current, show, explain, save, delete' 'protect:Protects a context: changes need confirmation, and scripts cannot make any' 'unprotect:Removes the protection of a context' 'unlock:Allows this console to change the protected context for a while' 'set:Changes a setting until the console ends' 'unset:Resets what set changed' 'get:Gets a key or a range of keys' 'put:Puts a key into the store' 'del:Deletes a key or a range of keys' 'txn:Runs requests as one transaction' 'compaction:Compacts the history up to a revision' 'edit:Changes the value of a key in an editor' 'kv:history, diff, revert' 'watch:Watches keys and prints every change' 'lease:grant, revoke, timetolive, list, keep-alive' 'lock:Holds a lock, until interrupted or while a command runs' 'elect:Stands for election and leads until interrupted, or shows who leads' 'member:list, add, remove, update, promote, replace' 'move-leader:Transfers leadership to another member' 'auth:enable, disable, status' 'user:add, delete, get, list, passwd, grant-role, revoke-role' 'role:add, delete, get, list, grant-permission, revoke-permission' 'access:can' 'cluster:init, list, show, lint, import, export, adopt, plan, up, drift, restart, down, grow, shrink, migrate, upgrade, downgrade' 'quorum:table' 'status:Shows every member of the cluster and whether there is a quorum' 'recover:Finds out what is wrong with a broken cluster, and how to repair it' 'doctor:Finds what is wrong with the cluster, and says what to do about it' 'top:Shows live what the members are doing' 'endpoint:status, health, hashkv' 'alarm:list, disarm' 'downgrade:validate, enable, cancel' 'check:perf, datascale' 'make-mirror:Copies keys to another cluster and keeps them up to date' 'snapshot:save, status, verify, restore, hashkv, drill, inspect, ls, get, diff, put-back, list, prune' 'runbook:Explains a disaster and what to do about it' 'tree:Shows the keys below a prefix as a tree, with their number and size' 'defrag:Defragments databases, which returns free space to the file system' 'space:Shows how full the databases are, and what fills them' 'pki:init, unlock, lock, revoke, crl, issue, request, renew, import, export, list, expiring, show, verify, lint, rotate-ca' 'host:facts, exec, logs, trust, copy-key' 'audit:show, verify' 'sandbox:up, down, status, start, stop, kill, pause, resume' 'history:Lists the lines typed for this cluster' 'help:Shows the groups of commands, a group, or a command' 'options:Lists the options that every line takes' 'version:Prints the compatible etcdctl version and the API version' 'completion:Prints a completion script for a shell' 'wait:Waits until a condition holds, and fails if it does not in time' 'assert:Fails if a condition does not hold, which ends a script' 'record:start, stop' 'every:Runs a line repeatedly and marks what has changed' 'run:Runs the lines of a file' 'exit:Leaves the console, or ends the script')
+        next=('connect:Connects to a cluster and checks that it answers' 'use:Switches to a saved context, now and at later starts' 'context:list, current, show, explain, save, delete' 'protect:Protects a context: changes need confirmation, and scripts cannot make any' 'unprotect:Removes the protection of a context' 'unlock:Allows this console to change the protected context for a while' 'set:Changes a setting until the console ends' 'unset:Resets what set changed' 'get:Gets a key or a range of keys' 'put:Puts a key into the store' 'del:Deletes a key or a range of keys' 'txn:Runs requests as one transaction' 'compaction:Compacts the history up to a revision' 'edit:Changes the value of a key in an editor' 'kv:history, diff, revert' 'watch:Watches keys and prints every change' 'lease:grant, revoke, timetolive, list, keep-alive' 'lock:Holds a lock, until interrupted or while a command runs' 'elect:Stands for election and leads until interrupted, or shows who leads' 'kube:ls, get, masterleases' 'member:list, add, remove, update, promote, replace' 'move-leader:Transfers leadership to another member' 'auth:enable, disable, status' 'user:add, delete, get, list, passwd, grant-role, revoke-role' 'role:add, delete, get, list, grant-permission, revoke-permission' 'access:can' 'cluster:init, list, show, lint, import, export, adopt, plan, up, drift, restart, down, grow, shrink, migrate, upgrade, downgrade' 'quorum:table' 'status:Shows every member of the cluster and whether there is a quorum' 'recover:Finds out what is wrong with a broken cluster, and how to repair it' 'doctor:Finds what is wrong with the cluster, and says what to do about it' 'top:Shows live what the members are doing' 'endpoint:status, health, hashkv' 'alarm:list, disarm' 'downgrade:validate, enable, cancel' 'check:perf, datascale' 'make-mirror:Copies keys to another cluster and keeps them up to date' 'snapshot:save, status, verify, restore, hashkv, drill, inspect, ls, get, diff, put-back, list, prune' 'runbook:Explains a disaster and what to do about it' 'tree:Shows the keys below a prefix as a tree, with their number and size' 'defrag:Defragments databases, which returns free space to the file system' 'space:Shows how full the databases are, and what fills them' 'pki:init, unlock, lock, revoke, crl, issue, request, renew, import, export, list, expiring, show, verify, lint, rotate-ca' 'host:facts, exec, logs, trust, copy-key' 'audit:show, verify' 'sandbox:up, down, status, start, stop, kill, pause, resume' 'history:Lists the lines typed for this cluster' 'help:Shows the groups of commands, a group, or a command' 'options:Lists the options that every line takes' 'version:Prints the compatible etcdctl version and the API version' 'completion:Prints a completion script for a shell' 'wait:Waits until a condition holds, and fails if it does not in time' 'assert:Fails if a condition does not hold, which ends a script' 'record:start, stop' 'every:Runs a line repeatedly and marks what has changed' 'run:Runs the lines of a file' 'exit:Leaves the console, or ends the script')
         also=(compact)
         flags=('--command:runs these lines, separated by ; or line ends' '--set:sets the variable $name; can be repeated' '--keep-going:continues after a failed line' '--echo:shows each line before it runs' '--version:prints the version of Quorate')
         kinds=('--command=' '-c=' '--set=')
@@ -129,6 +129,26 @@ _quorate_at() { # what may stand at a place among the command words
     elect)
         flags=('--listen:only shows who leads')
         kinds=('1=live' '2=')
+        ;;
+    kube)
+        next=('ls:Lists the resources of Kubernetes with their sizes, or the objects of one' 'get:Shows an object of Kubernetes as YAML' 'masterleases:Lists the registered API servers and finds stale ones')
+        also=(list)
+        ;;
+    'kube ls')
+        flags=('--namespace:namespace of the objects' '--rev:the revision to read at, 0 for now' '--etcd-prefix:the API server'\''s --etcd-prefix')
+        kinds=('--namespace=' '-n=' '--rev=live' '--etcd-prefix=live' '1=')
+        ;;
+    'kube get')
+        flags=('--namespace:namespace of the objects' '--output:format, as in kubectl (default yaml)' '--show-secrets:show the data and annotations of a secret' '--show-managed-fields:show metadata.managedFields' '--rev:the revision to read at, 0 for now' '--etcd-prefix:the API server'\''s --etcd-prefix')
+        kinds=('--namespace=' '-n=' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--etcd-prefix=live' '1=' '2=')
+        ;;
+    'kube masterleases')
+        flags=('--etcd-prefix:the API server'\''s --etcd-prefix')
+        kinds=('--etcd-prefix=live')
+        ;;
+    'kube list')
+        flags=('--namespace:namespace of the objects' '--rev:the revision to read at, 0 for now' '--etcd-prefix:the API server'\''s --etcd-prefix')
+        kinds=('--namespace=' '-n=' '--rev=live' '--etcd-prefix=live' '1=')
         ;;
     member)
         next=('list:Lists the members of the cluster' 'add:Adds a member; it counts for the quorum even before it has started' 'remove:Removes a member permanently' 'update:Changes the peer URLs of a member' 'promote:Promotes a learner to a voting member' 'replace:Replaces a member whose disk or host is lost')
@@ -597,7 +617,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=')
         ;;
     help)
-        flags=('--man:prints everything as a manual page: quorate help --man | man -l -')
+        flags=('--man:prints everything as a manual page: quorate help --man | man -l -' '--markdown:prints everything as a Markdown reference')
         kinds=('*=live')
         ;;
     options)

@@ -53,11 +53,13 @@ public final class AuthCommands implements CommandGroup {
                         .flags(CONFIRM_WITHIN, VERIFY_LOGIN)
                         .runs(this::enable),
                 CommandSpec.named("auth disable", "Disables authentication: clients need no login")
+                        .example("auth disable")
                         .group(AccessWords.GROUP)
                         .answeredByMembers()
                         .effect(Effect.DISRUPTS)
                         .runs(this::disable),
                 CommandSpec.named("auth status", "Shows whether authentication is enabled (etcd 3.5 and newer)")
+                        .example("auth status")
                         .group(AccessWords.GROUP)
                         .answeredByMembers()
                         .runs(this::status));

@@ -32,28 +32,32 @@ public final class RoleCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 command("role add", "Adds a role without permissions")
+                        .example("role add app")
                         .effect(Effect.WRITES)
                         .arguments(NEW_ROLE)
                         .runs(this::add),
                 command("role delete", "Deletes a role")
+                        .example("role delete app")
                         .effect(Effect.DISRUPTS)
                         .arguments(AccessWords.ROLE)
                         .runs(this::delete),
                 command("role get", "Shows the permissions of a role")
+                        .example("role get app")
                         .arguments(AccessWords.ROLE)
                         .runs(this::get),
-                command("role list", "Lists the roles").runs(this::list),
+                command("role list", "Lists the roles").example("role list").runs(this::list),
                 command("role grant-permission", "Grants a role permission to read or write keys")
                         .effect(Effect.WRITES)
                         .details("""
                               role grant-permission app readwrite /app/ --prefix
                               role grant-permission app read shared
-                              role grant-permission backup read "" --prefix    every key
+                              role grant-permission backup read "" --prefix    # every key
                             """)
                         .arguments(AccessWords.ROLE, TYPE, GRANTED.key(), GRANTED.end())
                         .flags(GRANTED.prefix(), GRANTED.fromKey())
                         .runs(this::grant),
                 command("role revoke-permission", "Revokes a permission from a role")
+                        .example("role revoke-permission app /app/ --prefix")
                         .effect(Effect.DISRUPTS)
                         .details("The keys must match a granted permission exactly; role get shows them.")
                         .arguments(AccessWords.ROLE, REVOKED.key(), REVOKED.end())

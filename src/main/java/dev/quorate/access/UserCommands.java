@@ -15,6 +15,13 @@ import java.util.List;
 /** {@code user …}. */
 public final class UserCommands implements CommandGroup {
 
+    private static final String ADD_DETAILS = """
+            Asks for the password twice; --interactive=false reads it from standard input.
+
+              user add ann
+              user add ann --new-user-password @file:password-file
+              user add ann --no-password       # ann is the common name of a certificate
+            """;
     private static final Argument<String> NEW_USER =
             Argument.required("user[:password]", ValueTypes.LOGIN.named("user"), "name of the new user");
     private static final Flag<Boolean> DETAIL = Flag.bool("detail", "also shows the permissions of each role");
@@ -30,36 +37,35 @@ public final class UserCommands implements CommandGroup {
         return List.of(
                 command("user add", "Adds a user")
                         .effect(Effect.WRITES)
-                        .details("""
-                                Asks for the password twice; --interactive=false reads it from standard input.
-
-                                  user add ann
-                                  user add ann --interactive=false < password-file
-                                  user add ann --no-password       ann is the common name of a certificate
-                                """)
+                        .details(ADD_DETAILS)
                         .arguments(NEW_USER)
                         .flags(NewPassword.INTERACTIVE, NewPassword.GIVEN, NewPassword.NONE)
                         .runs(this::add),
                 command("user delete", "Deletes a user")
+                        .example("user delete ann")
                         .effect(Effect.DISRUPTS)
                         .arguments(AccessWords.USER)
                         .runs(this::delete),
                 command("user get", "Shows the roles of a user")
+                        .example("user get ann --detail")
                         .arguments(AccessWords.USER)
                         .flags(DETAIL)
                         .runs(this::get),
-                command("user list", "Lists the users").runs(this::list),
+                command("user list", "Lists the users").example("user list").runs(this::list),
                 command("user passwd", "Changes the password of a user")
+                        .example("user passwd ann")
                         .effect(Effect.DISRUPTS)
                         .details("Asks for the password twice; --interactive=false reads it from standard input.")
                         .arguments(AccessWords.USER_WITH_PASSWORD)
                         .flags(NewPassword.INTERACTIVE)
                         .runs(this::changePassword),
                 command("user grant-role", "Grants a role to a user")
+                        .example("user grant-role ann app")
                         .effect(Effect.WRITES)
                         .arguments(AccessWords.USER, AccessWords.ROLE)
                         .runs(this::grantRole),
                 command("user revoke-role", "Revokes a role from a user")
+                        .example("user revoke-role ann app")
                         .effect(Effect.DISRUPTS)
                         .arguments(AccessWords.USER, AccessWords.ROLE)
                         .runs(this::revokeRole));

@@ -148,6 +148,7 @@ final class AuthorityCommands implements CommandGroup {
 
     private CommandSpec unlock() {
         return CommandSpec.named("pki unlock", "Keeps the CA's key unlocked in this console for a while")
+                .example("pki unlock --for 10m")
                 .group(CertificateCommands.GROUP)
                 .flags(PkiFlags.DIRECTORY, FOR, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
                 .runs(this::unlock);
@@ -165,6 +166,7 @@ final class AuthorityCommands implements CommandGroup {
 
     private CommandSpec lock() {
         return CommandSpec.named("pki lock", "Forgets the CA's passphrase")
+                .example("pki lock")
                 .group(CertificateCommands.GROUP)
                 .flags(PkiFlags.DIRECTORY)
                 .runs(this::lock);
@@ -177,6 +179,7 @@ final class AuthorityCommands implements CommandGroup {
 
     private CommandSpec revoke() {
         return CommandSpec.named("pki revoke", "Revokes a certificate and writes the revocation list")
+                .example("pki revoke root")
                 .group(CertificateCommands.GROUP)
                 .details("""
                     etcd reads the revocation list (client-crl-file) at every new connection: copy the new list to each
@@ -206,6 +209,7 @@ final class AuthorityCommands implements CommandGroup {
 
     private CommandSpec revocationList() {
         return CommandSpec.named("pki crl", "Writes the revocation list again, with a later expiry")
+                .example("pki crl")
                 .group(CertificateCommands.GROUP)
                 .effect(Effect.WRITES)
                 .flags(PkiFlags.DIRECTORY, LIST_DAYS)

@@ -77,6 +77,7 @@ final class CertificateCommands implements CommandGroup {
 
     private CommandSpec list() {
         return CommandSpec.named("pki list", "Lists the certificates in the PKI, or those the members serve")
+                .example("pki list")
                 .group(GROUP)
                 .flags(PkiFlags.DIRECTORY, SERVED)
                 .runs(this::list);
@@ -94,6 +95,7 @@ final class CertificateCommands implements CommandGroup {
 
     private CommandSpec expiring() {
         return CommandSpec.named("pki expiring", "Lists certificates that expire soon, including the CA's")
+                .example("pki expiring --within 30d")
                 .group(GROUP)
                 .flags(PkiFlags.DIRECTORY, PkiFlags.WITHIN)
                 .runs(this::expiring);
@@ -110,6 +112,7 @@ final class CertificateCommands implements CommandGroup {
 
     private CommandSpec show() {
         return CommandSpec.named("pki show", "Shows the contents of a certificate")
+                .example("pki show root")
                 .group(GROUP)
                 .arguments(SHOWN)
                 .flags(PkiFlags.DIRECTORY)
@@ -123,6 +126,7 @@ final class CertificateCommands implements CommandGroup {
 
     private CommandSpec verify() {
         return CommandSpec.named("pki verify", "Checks a certificate against its key and its CA")
+                .example("pki verify root")
                 .group(GROUP)
                 .arguments(CERTIFICATE, KEY, CA)
                 .flags(PkiFlags.DIRECTORY, PROFILE, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)

@@ -136,6 +136,7 @@ final class IssueCommands implements CommandGroup {
 
     private CommandSpec request() {
         return CommandSpec.named("pki request", "Creates a key and a certificate request (CSR) for an external CA")
+                .example("pki request guest --profile client")
                 .group(CertificateCommands.GROUP)
                 .longRunning()
                 .details("Import the signed certificate with pki import FILE.")

@@ -67,11 +67,13 @@ public final class ClusterCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 command("plan", "Shows the changes that 'cluster up' would make", Effect.READS)
+                        .example("cluster plan prod")
                         .flags(ClusterChoice.FILE, PARK, RollingFlags.OUTAGE, FULL)
                         .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
                         .details(ClusterHelp.PLAN)
                         .runs(this::plan),
                 command("up", "Builds the cluster on its hosts, or repairs what is missing", Effect.DISRUPTS)
+                        .example("cluster up prod")
                         .flags(
                                 ClusterChoice.FILE,
                                 PARK,
@@ -82,6 +84,7 @@ public final class ClusterCommands implements CommandGroup {
                         .details(ClusterHelp.UP)
                         .runs(this::up),
                 command("drift", "Shows where the hosts differ from the cluster file", Effect.READS)
+                        .example("cluster drift prod")
                         .flags(ClusterChoice.FILE, FULL)
                         .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
                         .details(ClusterHelp.DRIFT)
@@ -92,6 +95,7 @@ public final class ClusterCommands implements CommandGroup {
                         .details(ClusterHelp.RESTART)
                         .runs(this::restart),
                 command("down", "Removes a cluster, or one member, from its hosts", Effect.DESTROYS)
+                        .example("cluster down prod")
                         .flags(ClusterChoice.FILE, MEMBER, PURGE, LAST)
                         .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
                         .details(ClusterHelp.DOWN)

@@ -58,7 +58,9 @@ public final class ClusterFileCommands implements CommandGroup {
                                 ClusterFlags.FORCE,
                                 ClusterFlags.PRINT)
                         .runs(this::init),
-                declare("cluster list", "Lists the clusters that have a file").runs(this::list),
+                declare("cluster list", "Lists the clusters that have a file")
+                        .example("cluster list")
+                        .runs(this::list),
                 declare("cluster show", "Shows the members and settings in a cluster file")
                         .details(ClusterHelp.SHOW)
                         .arguments(ClusterChoice.NAME)
@@ -70,6 +72,7 @@ public final class ClusterFileCommands implements CommandGroup {
                         .flags(ClusterChoice.FILE, OFFLINE)
                         .runs(this::lint),
                 declare("quorum table", "Shows the quorum and failure tolerance of each cluster size")
+                        .example("quorum table")
                         .alias("cluster quorum-table")
                         .flags(UP_TO)
                         .runs(line -> line.print(QuorumTable.upTo(line.get(UP_TO)))));

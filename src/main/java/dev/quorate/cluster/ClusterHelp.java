@@ -21,7 +21,7 @@ final class ClusterHelp {
     static final String SHOW = """
         Examples:
           cluster show prod
-          cluster show --file ./cluster.yaml --member etcd1   the configuration file that etcd1 will get\
+          cluster show --file ./cluster.yaml --member etcd1   # the configuration file that etcd1 will get\
         """;
 
     static final String LINT = """
@@ -105,7 +105,7 @@ final class ClusterHelp {
         Parts that are not recognised are reported and skipped; a file in none of these formats is refused.
 
         Examples:
-          cluster import prod --selector cluster=prod,etcd=true     asks hcloud
+          cluster import prod --selector cluster=prod,etcd=true     # asks hcloud
           hcloud server list -o json | quorate cluster import prod -
           cluster import prod inventory.yml --group etcd --like 003
           cluster import prod hosts.txt --print

@@ -17,6 +17,7 @@ public final class StatusCommands implements CommandGroup {
     @Override
     public List<CommandSpec> commands() {
         return List.of(CommandSpec.named("status", "Shows every member of the cluster and whether there is a quorum")
+                .example("status")
                 .group("Health")
                 .answeredByMembers()
                 .details("""

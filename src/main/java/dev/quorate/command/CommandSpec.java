@@ -102,6 +102,7 @@ public record CommandSpec(
         private final String words;
         private final String summary;
         private final List<String> aliases = new ArrayList<>();
+        private final List<String> examples = new ArrayList<>();
         private final List<Argument<?>> arguments = new ArrayList<>();
         private final List<Flag<?>> flags = new ArrayList<>();
         private String group = "Console";
@@ -136,6 +137,12 @@ public record CommandSpec(
 
         public Builder details(String text) {
             details = text;
+            return this;
+        }
+
+        /** Adds a line to type to the end of the details. */
+        public Builder example(String line) {
+            examples.add("  " + line);
             return this;
         }
 
@@ -228,7 +235,7 @@ public record CommandSpec(
                     aliases,
                     group,
                     summary,
-                    details,
+                    examples.isEmpty() ? details : details.stripTrailing() + "\n\n" + String.join("\n", examples),
                     effect,
                     effectOf,
                     onProtected,

@@ -54,23 +54,31 @@ public final class ContextCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 declare("use", "Switches to a saved context, now and at later starts")
+                        .example("use prod")
                         .alias("context use")
                         .arguments(WHICH)
                         .flags(NONE)
                         .changesSession()
                         .runs(this::use),
-                declare("context list", "Lists the saved contexts").runs(this::list),
+                declare("context list", "Lists the saved contexts")
+                        .example("context list")
+                        .runs(this::list),
                 declare("context current", "Shows the name of the context in use")
+                        .example("context current")
                         .runs(this::current),
                 declare("context show", "Shows the settings of a saved context")
+                        .example("context show prod")
                         .arguments(WHICH)
                         .runs(this::show),
                 declare("context explain", "Shows every setting in effect and where it comes from")
+                        .example("context explain")
                         .runs(this::explain),
                 declare("context save", "Saves the current connection as a context")
+                        .example("context save staging")
                         .arguments(NEW_NAME)
                         .runs(this::save),
                 declare("context delete", "Deletes a saved context; its history, PKI and cluster file are kept")
+                        .example("context delete staging")
                         .arguments(NAME)
                         .runs(this::delete));
     }

@@ -50,6 +50,7 @@ public final class ProtectionCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 declare("protect", "Protects a context: changes need confirmation, and scripts cannot make any")
+                        .example("protect prod")
                         .details("""
                             The prompt shows PROTECTED. Every change asks for confirmation, and destructive commands \
                             require typing the context's name. Changes from scripts and pipes are refused. \
@@ -58,6 +59,7 @@ public final class ProtectionCommands implements CommandGroup {
                         .arguments(WHICH)
                         .runs(this::protect),
                 declare("unprotect", "Removes the protection of a context")
+                        .example("unprotect prod")
                         .arguments(WHICH)
                         .runs(this::unprotect),
                 declare("unlock", "Allows this console to change the protected context for a while")

@@ -52,12 +52,14 @@ public final class SettingCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("set", "Changes a setting until the console ends")
+                        .example("set command-timeout 30s")
                         .group(GROUP)
                         .changesSession()
                         .details("context explain shows all settings and where each came from.")
                         .arguments(NAME, VALUE)
                         .runs(this::set),
                 CommandSpec.named("unset", "Resets what set changed")
+                        .example("unset command-timeout")
                         .group(GROUP)
                         .changesSession()
                         .arguments(NAME)

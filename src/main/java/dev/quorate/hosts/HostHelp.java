@@ -5,9 +5,9 @@ final class HostHelp {
 
     static final String FACTS = """
         Examples:
-          host facts                                       all members of the cluster in use
-          host facts --hosts root@10.0.0.1,root@10.0.0.2   hosts that are in no cluster file
-          host facts --hosts bastion -w json               a host of ~/.ssh/config\
+          host facts                                       # all members of the cluster in use
+          host facts --hosts root@10.0.0.1,root@10.0.0.2   # hosts that are in no cluster file
+          host facts --hosts bastion -w json               # a host of ~/.ssh/config\
         """;
 
     static final String EXEC = """
@@ -44,7 +44,7 @@ final class HostHelp {
         Examples:
           host trust
           host trust --hosts root@10.0.0.1,root@10.0.0.2
-          host trust --accept-new                          in a script, on a network you trust\
+          host trust --accept-new                          # in a script, on a network you trust\
         """;
 
     static final String COPY_KEY = """

@@ -41,9 +41,9 @@ final class Compaction {
             Old values of keys can no longer be read afterwards; present values stay. The space is free for new data, the file \
             does not shrink: defrag does that.
 
-              compaction 5000          revision 5000 is the oldest to keep
-              compaction --keep 1000   keeps the newest 1000 revisions
-              compaction --older 1h    keeps the last hour
+              compaction 5000          # revision 5000 is the oldest to keep
+              compaction --keep 1000   # keeps the newest 1000 revisions
+              compaction --older 1h    # keeps the last hour
 
             etcd does not record when a revision was made. Consoles that are open note the revision every five minutes, and \
             --older goes by the last note that is old enough; where there is none it does nothing and says so.

@@ -21,6 +21,8 @@ final class DeleteLine {
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("del", "Deletes a key or a range of keys")
+                .example("del /app/limit")
+                .example("del /app/ --prefix")
                 .arguments(RANGES.key(), RANGES.end())
                 .flags(RANGES.prefix(), RANGES.fromKey(), RANGE, PREVIOUS)
                 .effect(Effect.DESTROYS, DeleteLine::effect)

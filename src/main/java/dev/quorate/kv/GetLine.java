@@ -71,6 +71,9 @@ final class GetLine {
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("get", "Gets a key or a range of keys")
+                .example("get /app/limit")
+                .example("get /app/ --prefix --keys-only")
+                .example("get /app/limit --rev 41")
                 .arguments(RANGES.key(), RANGES.end())
                 .flags(RANGES.prefix(), RANGES.fromKey(), KEYS_ONLY, COUNT_ONLY, VALUE_ONLY)
                 .flags(LIMIT, REVISION, SORT_BY, ORDER, CONSISTENCY, FAIL_MISSING)

@@ -36,6 +36,8 @@ final class PutLine {
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("put", "Puts a key into the store")
+                .example("put /app/limit 100")
+                .example("put /app/session ann --ttl 60")
                 .arguments(KEY, VALUE)
                 .flags(LEASE, TTL, PREVIOUS, IGNORE_VALUE, IGNORE_LEASE)
                 .readsInput();

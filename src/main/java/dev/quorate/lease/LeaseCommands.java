@@ -34,28 +34,33 @@ public final class LeaseCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("lease grant", "Creates a lease")
+                        .example("lease grant 60")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.WRITES)
                         .arguments(TTL)
                         .runs(this::grant),
                 CommandSpec.named("lease revoke", "Ends a lease and deletes the keys attached to it")
+                        .example("lease revoke 694d77aa9e38260f")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.DESTROYS)
                         .arguments(ID)
                         .runs(this::revoke),
                 CommandSpec.named("lease timetolive", "Shows how long a lease has left")
+                        .example("lease timetolive 694d77aa9e38260f --keys")
                         .group(GROUP)
                         .answeredByMembers()
                         .arguments(ID)
                         .flags(KEYS)
                         .runs(this::timeToLive),
                 CommandSpec.named("lease list", "Lists the leases")
+                        .example("lease list")
                         .group(GROUP)
                         .answeredByMembers()
                         .runs(this::list),
                 CommandSpec.named("lease keep-alive", "Renews a lease until interrupted")
+                        .example("lease keep-alive 694d77aa9e38260f --once")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.WRITES)

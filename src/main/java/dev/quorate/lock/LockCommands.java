@@ -64,8 +64,8 @@ public final class LockCommands implements CommandGroup {
                         .answeredByMembers()
                         .effect(Effect.WRITES, LockCommands::effect)
                         .details("""
-                              elect primary host-1     waits until host-1 leads, then leads
-                              elect primary -l         shows the leader, and each one that follows
+                              elect primary host-1     # waits until host-1 leads, then leads
+                              elect primary -l         # shows the leader, and each one that follows
                             """)
                         .arguments(ELECTION, PROPOSAL)
                         .flags(LISTEN)

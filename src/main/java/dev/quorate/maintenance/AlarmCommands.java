@@ -27,10 +27,12 @@ public final class AlarmCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("alarm list", "Lists the alarms that are raised")
+                        .example("alarm list")
                         .group(GROUP)
                         .answeredByMembers()
                         .runs(this::list),
                 CommandSpec.named("alarm disarm", "Disarms all alarms and shows which ones were raised")
+                        .example("alarm disarm")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.WRITES)

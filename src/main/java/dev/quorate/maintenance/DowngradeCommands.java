@@ -50,6 +50,7 @@ public final class DowngradeCommands implements CommandGroup {
                         .arguments(TARGET)
                         .runs(line -> print(line, DowngradeAction.ENABLE, line.get(TARGET))),
                 CommandSpec.named("downgrade cancel", "Cancels a downgrade")
+                        .example("downgrade cancel")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.WRITES)

@@ -32,16 +32,19 @@ public final class EndpointCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("endpoint status", "Shows the status of each endpoint")
+                        .example("endpoint status --cluster")
                         .group(GROUP)
                         .answeredByMembers()
                         .flags(CLUSTER)
                         .runs(this::status),
                 CommandSpec.named("endpoint health", "Checks the health of each endpoint")
+                        .example("endpoint health --cluster")
                         .group(GROUP)
                         .answeredByMembers()
                         .flags(CLUSTER)
                         .runs(this::health),
                 CommandSpec.named("endpoint hashkv", "Shows the hash of each endpoint's key history")
+                        .example("endpoint hashkv --cluster")
                         .group(GROUP)
                         .answeredByMembers()
                         .flags(CLUSTER, REVISION)

@@ -25,6 +25,7 @@ public final class LeaderCommands implements CommandGroup {
     @Override
     public List<CommandSpec> commands() {
         return List.of(CommandSpec.named("move-leader", "Transfers leadership to another member")
+                .example("move-leader etcd2")
                 .group("Membership")
                 .answeredByMembers()
                 .effect(Effect.DISRUPTS)

@@ -55,11 +55,13 @@ public final class MemberCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("member list", "Lists the members of the cluster")
+                        .example("member list -w table")
                         .group(GROUP)
                         .answeredByMembers()
                         .flags(CONSISTENCY)
                         .runs(this::list),
                 CommandSpec.named("member add", "Adds a member; it counts for the quorum even before it has started")
+                        .example("member add etcd4 --peer-urls https://10.0.0.4:2380 --learner")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.WRITES)
@@ -68,12 +70,14 @@ public final class MemberCommands implements CommandGroup {
                         .flags(PEER_URLS, LEARNER)
                         .runs(this::add),
                 CommandSpec.named("member remove", "Removes a member permanently")
+                        .example("member remove etcd3")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.DESTROYS)
                         .arguments(WHICH)
                         .runs(this::remove),
                 CommandSpec.named("member update", "Changes the peer URLs of a member")
+                        .example("member update etcd3 --peer-urls https://10.0.0.9:2380")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.DESTROYS)
@@ -81,6 +85,7 @@ public final class MemberCommands implements CommandGroup {
                         .flags(PEER_URLS)
                         .runs(this::update),
                 CommandSpec.named("member promote", "Promotes a learner to a voting member")
+                        .example("member promote etcd4")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.WRITES)

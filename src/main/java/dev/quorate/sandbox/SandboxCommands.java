@@ -53,12 +53,16 @@ public final class SandboxCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 command("up", "Creates the practice cluster, or repairs it", Effect.WRITES)
+                        .example("sandbox up --members 3")
                         .flags(MEMBERS, ETCD_VERSION)
                         .runs(this::up),
                 command("down", "Stops the practice cluster", Effect.DESTROYS)
+                        .example("sandbox down --purge")
                         .flags(PURGE)
                         .runs(this::down),
-                command("status", "Shows the members' processes", Effect.READS).runs(this::status),
+                command("status", "Shows the members' processes", Effect.READS)
+                        .example("sandbox status")
+                        .runs(this::status),
                 member("start", "Starts a member", Effect.WRITES, StartMember::new),
                 member("stop", "Stops a member cleanly (SIGTERM)", Effect.DISRUPTS, StopMember::new),
                 disturbance("kill", "Kills a member (SIGKILL), like a crash", Disturbance.KILL),
@@ -79,12 +83,15 @@ public final class SandboxCommands implements CommandGroup {
     }
 
     private CommandSpec member(String word, String summary, Effect effect, Function<Node, Step> change) {
-        return command(word, summary, effect).arguments(MEMBER).runs(line -> {
-            KnownCluster cluster = sandbox.get().required();
-            NodeSpec member = cluster.member(line.get(MEMBER));
-            run(line, cluster, new MemberChange("sandbox " + word, List.of(member), change));
-            line.note(sandbox.get().votes(cluster.spec()));
-        });
+        return command(word, summary, effect)
+                .example("sandbox " + word + " etcd2")
+                .arguments(MEMBER)
+                .runs(line -> {
+                    KnownCluster cluster = sandbox.get().required();
+                    NodeSpec member = cluster.member(line.get(MEMBER));
+                    run(line, cluster, new MemberChange("sandbox " + word, List.of(member), change));
+                    line.note(sandbox.get().votes(cluster.spec()));
+                });
     }
 
     private void up(Invocation line) throws Exception {

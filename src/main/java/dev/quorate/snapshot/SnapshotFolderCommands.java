@@ -41,6 +41,7 @@ public final class SnapshotFolderCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("snapshot list", "Lists saved snapshots, the newest first")
+                        .example("snapshot list")
                         .group(SnapshotCommands.GROUP)
                         .details("""
                                 With what was known when each was saved. Their names alone are enough for the other commands on

@@ -37,6 +37,7 @@ final class SpaceCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("space", "Shows how full the databases are, and what fills them")
+                        .example("space")
                         .group(GROUP)
                         .answeredByMembers()
                         .details("""

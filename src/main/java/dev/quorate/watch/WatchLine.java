@@ -42,6 +42,7 @@ record WatchLine(List<String> keys, WatchRequest request, List<String> command) 
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("watch", "Watches keys and prints every change")
+                .example("watch /app/ --prefix")
                 .arguments(WORDS)
                 .flags(INTERACTIVE, PREFIX, REVISION, PREVIOUS, PROGRESS)
                 .effect(Effect.WRITES, WatchLine::effect);

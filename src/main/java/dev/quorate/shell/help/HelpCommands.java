@@ -25,6 +25,8 @@ public final class HelpCommands implements CommandGroup {
     private static final Flag<Boolean> MAN =
             Flag.bool("man", "prints everything as a manual page: quorate help --man | man -l -");
 
+    private static final Flag<Boolean> MARKDOWN = Flag.bool("markdown", "prints everything as a Markdown reference");
+
     private final Supplier<Binder> binder;
 
     /** The supplier is called when help runs: the binder needs the list of commands, which includes these. */
@@ -36,16 +38,23 @@ public final class HelpCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("help", "Shows the groups of commands, a group, or a command")
+                        .example("help member add")
+                        .example("help quorum lost")
                         .arguments(TOPIC)
-                        .flags(MAN)
+                        .flags(MAN, MARKDOWN)
                         .runs(this::help),
                 CommandSpec.named("options", "Lists the options that every line takes")
+                        .example("options")
                         .runs(line -> line.print(new OptionsView(HelpText.options(width(line))))));
     }
 
     private void help(Invocation line) {
         if (line.get(MAN)) {
             line.print(new TextView(ManPage.of(binder.get().catalog())));
+            return;
+        }
+        if (line.get(MARKDOWN)) {
+            line.print(new TextView(MarkdownReference.of(binder.get().catalog())));
             return;
         }
         int width = width(line);

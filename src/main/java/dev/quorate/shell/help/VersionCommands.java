@@ -36,6 +36,7 @@ public final class VersionCommands implements CommandGroup {
     @Override
     public List<CommandSpec> commands() {
         return List.of(CommandSpec.named("version", "Prints the compatible etcdctl version and the API version")
+                .example("version --cluster")
                 .answeredByMembers()
                 .details("quorate --version prints the version of Quorate itself.")
                 .flags(CLUSTER)

@@ -23,6 +23,7 @@ public final class HistoryCommands implements CommandGroup {
     @Override
     public List<CommandSpec> commands() {
         return List.of(CommandSpec.named("history", "Lists the lines typed for this cluster")
+                .example("history 20")
                 .details("""
                     Each cluster has its own history. Lines that begin with a space are not kept. Passwords are \
                     replaced by ***, and so are values put under keys that contain secret, token, password or a similar \

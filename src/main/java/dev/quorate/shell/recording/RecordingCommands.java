@@ -22,6 +22,7 @@ public final class RecordingCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("record start", "Writes the lines you type from now on to a script")
+                        .example("record start steps.quorate")
                         .details("""
                             run FILE runs them again. Secrets are replaced by environment variables, which the file lists,
                             and member IDs by member names. Lines that failed are kept as comments.
@@ -29,6 +30,7 @@ public final class RecordingCommands implements CommandGroup {
                         .arguments(FILE)
                         .runs(line -> recording.start(Path.of(line.get(FILE)))),
                 CommandSpec.named("record stop", "Ends the recording")
+                        .example("record stop")
                         .runs(line -> line.note("recorded in " + recording.stop())));
     }
 }

@@ -73,6 +73,7 @@ public final class ScriptCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("run", "Runs the lines of a file")
+                        .example("run steps.quorate --set prefix=/test")
                         .longRunning()
                         .notRepeatable()
                         .details(LANGUAGE)
@@ -86,6 +87,7 @@ public final class ScriptCommands implements CommandGroup {
                         .inScripts(line -> running.refuseAgain(line.get(SCRIPT)))
                         .runs(this::run),
                 CommandSpec.named("exit", "Leaves the console, or ends the script")
+                        .example("exit")
                         .notRepeatable()
                         .arguments(STATUS)
                         .runs(ScriptCommands::exit));

@@ -74,6 +74,26 @@ class HelpTextTest {
                         ".RE");
     }
 
+    @Test
+    void writesAMarkdownReferenceWithExamplesAsCode() {
+        CommandCatalog one = new CommandCatalog(List.of(CommandSpec.named("get", "Gets <key>")
+                .example("get 'a*' | count")
+                .flags(Flag.bool("all", "every *key*"))
+                .runs(line -> {})));
+
+        assertThat(MarkdownReference.of(one))
+                .containsSequence(
+                        "### get",
+                        "",
+                        "`get [flags]`",
+                        "",
+                        "Gets \\<key\\>.",
+                        "",
+                        "    get 'a*' | count",
+                        "",
+                        "- `--all`: every \\*key\\*");
+    }
+
     private static CommandSpec command(String group, String words, String summary) {
         return CommandSpec.named(words, summary).group(group).runs(line -> {});
     }

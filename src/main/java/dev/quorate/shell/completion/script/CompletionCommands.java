@@ -57,6 +57,7 @@ public final class CompletionCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("completion", "Prints a completion script for a shell")
+                        .example("completion bash > quorate.bash")
                         .details("""
                               source <(quorate completion bash)                                   # in ~/.bashrc
                               quorate completion zsh > "${fpath[1]}/_quorate"                     # once

@@ -1,0 +1,51 @@
+package dev.quorate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.command.CommandSpec;
+import dev.quorate.shell.line.BindException;
+import dev.quorate.shell.line.Binder;
+import dev.quorate.shell.line.Lexed;
+import dev.quorate.shell.line.Lexer;
+import dev.quorate.shell.line.SourceText;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HelpExamplesTest {
+    @TempDir
+    private Path home;
+
+    @Test
+    void everyCommandHasAnExample() {
+        assertThat(Catalogs.real(home).commands().stream()
+                        .filter(command ->
+                                !command.hidden() && HelpExamples.of(command).isEmpty())
+                        .map(CommandSpec::words))
+                .as("commands without .example(...)")
+                .isEmpty();
+    }
+
+    @Test
+    void everyExampleIsAValidLine() {
+        Binder binder = new Binder(Catalogs.real(home));
+
+        assertThat(binder.catalog().commands().stream()
+                        .flatMap(command -> HelpExamples.of(command).stream())
+                        .filter(example -> !isValid(example, binder)))
+                .as("invalid examples; a remark belongs after #")
+                .isEmpty();
+    }
+
+    private static boolean isValid(String example, Binder binder) {
+        Lexed lexed = Lexer.lex(example + "\n");
+        try {
+            for (SourceText line : lexed.lines()) {
+                binder.bind(line);
+            }
+            return lexed.faults().isEmpty();
+        } catch (BindException _) {
+            return false;
+        }
+    }
+}
