@@ -12,4 +12,7 @@ public interface CompletionSource {
      * nothing rather than fail.
      */
     Proposals propose(String typed);
+
+    /** Starts in the background what the first proposal would otherwise wait for. Called at every prompt. */
+    default void prepare() {}
 }

@@ -6,10 +6,13 @@ import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Keys;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Finds how key names continue after what was typed, up to the next {@code /}. It reads a few names and then jumps past the
@@ -25,6 +28,7 @@ final class KeyScan {
 
     private static final int MOST_CALLS = 40;
     private static final int MOST_SEGMENTS = 120;
+    private static final int MOST_CONFIRMED = 4;
     private static final int MANY_KEYS = 20_000;
     private static final int NAMES_PER_CALL = 16;
     private static final Duration LONGEST = Duration.ofSeconds(2);
@@ -51,16 +55,9 @@ final class KeyScan {
         this.soFar = soFar;
     }
 
-    /** @param known keys that exist; their segments need not be searched for */
+    /** @param known keys that were seen earlier; if one still exists, its segment need not be searched for */
     Proposals run(List<Bytes> known) {
-        for (Bytes key : known) {
-            if (key.startsWith(typed) && isPath(segment(key))) {
-                segments.add(segment(key));
-            }
-        }
-        if (!segments.isEmpty()) {
-            soFar.accept(proposals());
-        }
+        confirm(known);
         boolean many = !known.isEmpty();
         Bytes cursor = typed.isEmpty() ? FIRST : typed;
         for (Bytes directory : List.copyOf(segments)) {
@@ -69,6 +66,22 @@ final class KeyScan {
         }
         gap(cursor, typed.isEmpty() ? LAST : KeyRange.endOfPrefix(typed), many);
         return new Proposals(proposals(), !cut);
+    }
+
+    /** Looks up one known key in each of the directories that have most of them, which is cheap for etcd. */
+    private void confirm(List<Bytes> known) {
+        List<Bytes> samples = known.stream()
+                .filter(key -> key.startsWith(typed) && isPath(segment(key)))
+                .collect(Collectors.groupingBy(this::segment, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .sorted(Comparator.comparingInt(directory -> -directory.size()))
+                .limit(MOST_CONFIRMED)
+                .map(List::getLast)
+                .toList();
+        for (Bytes key : samples) {
+            look(key, KeyRange.after(key));
+        }
     }
 
     /** Searches from {@code cursor} to {@code end}, in slices if there may be many keys. */

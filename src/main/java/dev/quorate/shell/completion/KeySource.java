@@ -30,6 +30,14 @@ final class KeySource implements CompletionSource {
     }
 
     @Override
+    public void prepare() {
+        lookups.start("known keys", _ -> {
+            connections.clientInBackground().ifPresent(knownKeys::prepare);
+            return Proposals.NONE;
+        });
+    }
+
+    @Override
     public Proposals propose(String typed) {
         return lookups.ask("key " + typed, soFar -> {
             Optional<EtcdClient> client = connections.clientInBackground();

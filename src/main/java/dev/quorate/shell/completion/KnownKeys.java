@@ -7,10 +7,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /** Caches some keys of a store that may be large. A small store needs none. */
@@ -28,14 +31,36 @@ final class KnownKeys {
         this.clock = clock;
     }
 
-    private record Known(EtcdClient of, Instant since, List<Bytes> keys) {}
+    /** @param before the keys to use until {@code search} has ended; empty for a client's first search */
+    private record Known(EtcdClient of, Instant since, Future<List<Bytes>> search, Optional<List<Bytes>> before) {}
 
-    synchronized List<Bytes> of(EtcdClient client) throws InterruptedException, ExecutionException {
-        Instant now = clock.instant();
-        if (known == null || !known.of.equals(client) || known.since.plus(FRESH).isBefore(now)) {
-            known = new Known(client, now, isSmall(client) ? List.of() : RecentKeys.of(client));
+    /** Starts the first search for {@code client}, unless that was already done. */
+    synchronized void prepare(EtcdClient client) {
+        if (known == null || !known.of.equals(client)) {
+            known = search(client, Optional.empty());
         }
-        return known.keys;
+    }
+
+    /** Waits only for the first search. Later ones run in the background, so some keys may no longer exist. */
+    List<Bytes> of(EtcdClient client) throws InterruptedException, ExecutionException {
+        Known current = refreshed(client);
+        return current.search.isDone() || current.before.isEmpty() ? current.search.get() : current.before.get();
+    }
+
+    private synchronized Known refreshed(EtcdClient client) {
+        if (known == null || !known.of.equals(client) || known.search.state() == Future.State.FAILED) {
+            known = search(client, Optional.empty());
+        } else if (known.search.state() == Future.State.SUCCESS
+                && known.since.plus(FRESH).isBefore(clock.instant())) {
+            known = search(client, Optional.of(known.search.resultNow()));
+        }
+        return known;
+    }
+
+    private Known search(EtcdClient client, Optional<List<Bytes>> before) {
+        FutureTask<List<Bytes>> search = new FutureTask<>(() -> isSmall(client) ? List.of() : RecentKeys.of(client));
+        Thread.ofVirtual().name("known keys").start(search);
+        return new Known(client, clock.instant(), search, before);
     }
 
     /** Whether the store is small, according to the first endpoint that answers. */

@@ -25,6 +25,11 @@ public final class LineCompletion {
         sources.forEach(source -> this.sources.put(source.kind(), source));
     }
 
+    /** Prepares the sources for the session's cluster, without waiting for it. */
+    public void prepare() {
+        sources.values().forEach(CompletionSource::prepare);
+    }
+
     /** How {@code line} may continue, in the order to be shown. */
     public Proposals propose(TypedLine line) {
         if (line.part().isPresent()) {

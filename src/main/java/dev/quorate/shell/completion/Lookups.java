@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 public final class Lookups {
 
     /** How long a key press may wait for an answer, so that something is shown within 300 ms. */
-    static final Duration PATIENCE = Duration.ofMillis(220);
+    static final Duration PATIENCE = Duration.ofMillis(170);
 
     static final Duration FRESH = Duration.ofSeconds(5);
     private static final int KEPT = 200;
@@ -119,6 +119,11 @@ public final class Lookups {
             Thread.currentThread().interrupt();
             return Proposals.NONE;
         }
+    }
+
+    /** Like {@link #ask}, without waiting. */
+    void start(String name, Question question) {
+        answer(new Topic(sessions.standing().etcd(), name), question);
     }
 
     private synchronized Answer answer(Topic topic, Question question) {

@@ -106,6 +106,7 @@ final class ConsoleReader extends LineReaderImpl {
         if (PlainReader.suits(terminal)) {
             return readPlainly(prompt.toString());
         }
+        completion.prepare();
         return readLine(null, null, VISIBLE, null);
     }
 

@@ -124,4 +124,15 @@ class KeyScanTest {
     private static List<String> values(Proposals found) {
         return found.list().stream().map(Proposal::value).toList();
     }
+
+    @Test
+    void aDirectoryThatWasDeletedSinceItsKeysWereSeenIsNotProposed() {
+        keys.add("/kept/a", "/changed/b");
+
+        Proposals found = new KeyScan(keys, Bytes.of("/"), told::add)
+                .run(List.of(Bytes.of("/changed/a"), Bytes.of("/gone/a"), Bytes.of("/kept/a")));
+
+        assertThat(values(found)).containsExactly("/changed/", "/kept/");
+        assertThat(told).noneMatch(soFar -> soFar.contains(Proposal.part("/gone/")));
+    }
 }
