@@ -70,8 +70,8 @@ class KilledConsoleE2E {
         }
         text.append("etcd: {version: %s, source: %s}%n"
                         .formatted(
-                                EtcdBinaries.V3_5,
-                                EtcdBinaries.etcd(EtcdBinaries.V3_5).getParent()))
+                                EtcdBinaries.V3_6,
+                                EtcdBinaries.etcd(EtcdBinaries.V3_6).getParent()))
                 .append("ssh: {user: root, identity: %s, known-hosts: %s}%n".formatted(hosts.key(), hosts.knownHosts()))
                 .append(more);
         Files.writeString(file, text);
