@@ -99,13 +99,13 @@ class TimelineTest {
                 - TIME ann ran `` cluster up --file `a` `` (5.0 s), **failed** with status 6
                 - TIME Plan `cluster up` started and **was not completed**
                   - TIME etcd1: start member (2.0 s)
-                    - it is stopped
+                    - reason: it is stopped
                   - TIME etcd2: start member (2.0 s), **failed** with status 6
-                    - it is stopped
-                    - !\\[x\\](http://x) \\<b\\>\\\\x0a\\# \\\\x1b\\[2J
+                    - reason: it is stopped
+                    - error: !\\[x\\](http://x) \\<b\\>\\\\x0a\\# \\\\x1b\\[2J
                 - TIME Plan `cluster up` started
                   - TIME etcd3: start member (2.0 s)
-                    - it is stopped
+                    - reason: it is stopped
                   - TIME Plan completed
                 """);
     }
@@ -162,5 +162,15 @@ class TimelineTest {
 
         assertThat(result.error()).isEmpty();
         assertThat(home.resolve("missing")).doesNotExist();
+    }
+
+    @Test
+    void theTimelineIsThatOfTheOnlyClusterIfNoneIsInUse() throws IOException {
+        Files.createFile(Files.createDirectories(home.resolve("clusters/prod")).resolve("cluster.yaml"));
+
+        assertThat(new Program(home)
+                        .run("recover", "timeline", "--since", "36500d")
+                        .output())
+                .startsWith("# Timeline of prod\n");
     }
 }

@@ -59,11 +59,11 @@ public final class PlanAudit implements PlanListener {
     private static List<String> notes(StepOutcome outcome) {
         List<String> notes = new ArrayList<>();
         if (outcome.before() instanceof StepState.Needed needed) {
-            notes.add(needed.why());
+            notes.add("reason: " + needed.why());
         }
         outcome.failure()
                 .ifPresentOrElse(
-                        failed -> notes.add(failed.failure().what()),
+                        failed -> notes.add("error: " + failed.failure().what()),
                         () -> notes.addAll(outcome.step().notes()));
         return notes;
     }

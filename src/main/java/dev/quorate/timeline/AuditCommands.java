@@ -14,8 +14,10 @@ import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.operation.ClusterChoice;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Sessions;
+import dev.quorate.spec.file.ClusterFiles;
 import dev.quorate.time.DurationText;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -109,8 +111,7 @@ record AuditCommands(QuorateHome home, Sessions sessions, Clock clock) implement
     }
 
     private void timeline(Invocation line) {
-        String cluster =
-                line.get(ONE_CLUSTER).orElseGet(() -> sessions.current().shownName());
+        String cluster = line.get(ONE_CLUSTER).orElseGet(this::clusterInUse);
         AuditQuery query = new AuditQuery(
                 Optional.of(cluster), clock.instant().minus(line.get(PERIOD)), line.get(ALL), LONGEST_TIMELINE);
         List<AuditEntry> entries = query.on(file(line), line::note);
@@ -122,6 +123,13 @@ record AuditCommands(QuorateHome home, Sessions sessions, Clock clock) implement
                     "go further back with --since, or list all clusters' entries with: audit show");
         }
         line.print(new TimelineView(cluster, entries));
+    }
+
+    private String clusterInUse() {
+        return new ClusterChoice(home, sessions)
+                .fileInUse()
+                .map(ClusterFiles::nameOf)
+                .orElseGet(() -> sessions.current().shownName());
     }
 
     private AuditFile file(Invocation line) {

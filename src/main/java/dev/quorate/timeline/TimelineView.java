@@ -8,7 +8,7 @@ import dev.quorate.output.Table;
 import dev.quorate.output.Tree;
 import dev.quorate.output.View;
 import dev.quorate.output.Visible;
-import dev.quorate.time.DurationText;
+import dev.quorate.time.GoDuration;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -59,7 +59,7 @@ record TimelineView(String cluster, List<AuditEntry> entries) implements View {
                 .formatted(
                         AuditView.time(entries.getFirst()),
                         AuditView.time(entries.getLast()),
-                        DurationText.text(length.truncatedTo(ChronoUnit.SECONDS)));
+                        GoDuration.text(length.truncatedTo(ChronoUnit.SECONDS)));
     }
 
     private static String sentence(AuditEntry entry, Set<String> completed) {

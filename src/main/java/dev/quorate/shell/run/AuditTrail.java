@@ -49,7 +49,7 @@ public final class AuditTrail {
             return;
         }
         AuditEvent.Kind kind = reads ? AuditEvent.Kind.READ : AuditEvent.Kind.CHANGE;
-        String cluster = cluster(line, session);
+        String cluster = reads ? session.shownName() : changedCluster(line, session);
         Instant start = auditor.clock().instant();
         int status = 1;
         try {
@@ -92,8 +92,8 @@ public final class AuditTrail {
         }
     }
 
-    /** The cluster that the line works on, which need not be the one in use. */
-    private static String cluster(ParsedLine line, Session session) {
+    /** The cluster that the line changes, which need not be the one in use. */
+    private static String changedCluster(ParsedLine line, Session session) {
         try {
             return line.command().changes().apply(line) instanceof ChangeTarget.Named(String name)
                     ? name
