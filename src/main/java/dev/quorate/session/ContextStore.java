@@ -3,6 +3,7 @@ package dev.quorate.session;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.spec.file.ClusterFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -172,11 +173,20 @@ public final class ContextStore {
     }
 
     private OperatorException unknown(String name) {
+        String what = "no context named \"" + name + "\"";
+        ClusterFiles files = new ClusterFiles(home.clusters());
+        if (files.names().contains(name)) {
+            return OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    what,
+                    "'cluster up %s' creates it; until then, name the cluster with --file %s"
+                            .formatted(name, files.of(name)));
+        }
         List<String> names = names();
         String hint = names.isEmpty()
                 ? "none is saved yet: connect ENDPOINTS --save NAME"
                 : "saved are: " + String.join(", ", names);
-        return OperatorException.of(ExitCode.INVALID_INPUT, "no context named \"" + name + "\"", hint);
+        return OperatorException.of(ExitCode.INVALID_INPUT, what, hint);
     }
 
     private static OperatorException unreadable(Path file, IOException cause) {

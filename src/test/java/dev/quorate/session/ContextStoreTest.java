@@ -113,4 +113,14 @@ class ContextStoreTest {
     private static Context context(String name) {
         return new Context(name, new SettingValues(Map.of(SettingName.ENDPOINTS, "a:1")));
     }
+
+    @Test
+    void saysHowToNameAClusterThatHasAFileButWasNotBuiltYet() throws IOException {
+        Path file =
+                Files.createFile(Files.createDirectories(home.cluster("prod")).resolve("cluster.yaml"));
+
+        assertThatThrownBy(() -> contexts.get("prod"))
+                .extracting("failure.hint")
+                .isEqualTo("'cluster up prod' creates it; until then, name the cluster with --file " + file);
+    }
 }

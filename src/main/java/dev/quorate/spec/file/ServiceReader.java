@@ -52,7 +52,8 @@ final class ServiceReader {
                 restart(section),
                 SpecReader.words(section, "after", NAME, "write units such as network-online.target", base.after()),
                 section.has("open-files")
-                        ? Optionals.number(section.value("open-files", Words::number, "write a number such as 65536"))
+                        ? Optionals.number(section.value(
+                                "open-files", Words::number, "write a number of up to 9 digits, such as 65536"))
                         : base.openFiles());
         section.close();
         return service;
