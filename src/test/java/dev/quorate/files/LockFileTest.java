@@ -41,4 +41,16 @@ class LockFileTest {
         assertThat(Files.exists(file)).isTrue();
         assertThat(LockFile.tryTake(file)).isPresent().get().satisfies(LockFile::close);
     }
+
+    @Test
+    void aSecondAttemptOfTheSameProcessLeavesItLockedInTheKernel() throws Exception {
+        Path file = home.resolve("lock");
+        try (LockFile _ = LockFile.take(file)) {
+            assertThat(LockFile.tryTake(file)).isEmpty();
+            assertThat(LockFile.holder(file)).isEmpty();
+
+            assertThat(Files.readAllLines(Path.of("/proc/locks")).toString())
+                    .contains(":" + Files.getAttribute(file, "unix:ino") + " ");
+        }
+    }
 }
