@@ -17,6 +17,8 @@ import dev.quorate.shell.help.HelpCommands;
 import dev.quorate.shell.help.VersionCommands;
 import dev.quorate.shell.history.History;
 import dev.quorate.shell.history.HistoryCommands;
+import dev.quorate.shell.jobs.JobCommands;
+import dev.quorate.shell.jobs.Jobs;
 import dev.quorate.shell.line.Binder;
 import dev.quorate.shell.line.CommandCatalog;
 import dev.quorate.shell.line.SafeText;
@@ -31,6 +33,7 @@ import dev.quorate.shell.run.InteractiveConsole;
 import dev.quorate.shell.run.LineExecutor;
 import dev.quorate.shell.run.LineSessions;
 import dev.quorate.shell.run.Safeguards;
+import dev.quorate.shell.run.ScreenCommands;
 import dev.quorate.shell.run.SecretReferences;
 import dev.quorate.shell.run.ShellEscape;
 import dev.quorate.shell.script.LineChecker;
@@ -51,6 +54,7 @@ final class ConsoleWiring {
     private final ActiveQuestions questions;
     private final List<Feature> features;
     private final Callable<View> versions;
+    private final Jobs jobs;
     private final FailureReporter reporter = new FailureReporter();
 
     private final Lazy<CommandCatalog> catalog = new Lazy<>(() -> new CommandCatalog(commands()));
@@ -66,7 +70,13 @@ final class ConsoleWiring {
      * @param questions asks the operator
      * @param versions asks the members of the session's cluster for their versions
      */
-    ConsoleWiring(SharedServices shared, ActiveQuestions questions, List<Feature> features, Callable<View> versions) {
+    ConsoleWiring(
+            SharedServices shared,
+            ActiveQuestions questions,
+            List<Feature> features,
+            Callable<View> versions,
+            Jobs jobs) {
+        this.jobs = jobs;
         this.shared = shared;
         this.questions = questions;
         this.features = features;
@@ -89,6 +99,8 @@ final class ConsoleWiring {
                 new HelpCommands(binder),
                 new VersionCommands(versions),
                 new ShellEscape(),
+                new ScreenCommands(),
+                new JobCommands(jobs),
                 new CompletionCommands(shared.sessions(), shared.resolver(), binder, completion::inShells),
                 new ConditionCommands(conditions.get()),
                 new RecordingCommands(recording.get()),
@@ -161,7 +173,14 @@ final class ConsoleWiring {
     InteractiveConsole interactive() {
         HealthProbe probe = new HealthProbe(shared.sessions(), shared.connections(), shared.sizes());
         ConsoleServices services = new ConsoleServices(
-                shared.sessions(), probe::look, shared.protection(), questions, recording.get(), shared.environment());
+                shared.sessions(),
+                probe::look,
+                shared.protection(),
+                questions,
+                recording.get(),
+                jobs,
+                shared.clock(),
+                shared.environment());
         return new ReplRunner(executor(), completion.assistance(), history.get(), services);
     }
 }

@@ -20,6 +20,8 @@ import dev.quorate.mirror.MirrorFeature;
 import dev.quorate.recover.RecoverFeature;
 import dev.quorate.recover.plan.RecoveryPlansFeature;
 import dev.quorate.sandbox.SandboxFeature;
+import dev.quorate.shell.jobs.JobStatus;
+import dev.quorate.shell.jobs.Jobs;
 import dev.quorate.shell.run.ActiveQuestions;
 import dev.quorate.snapshot.SnapshotFeature;
 import dev.quorate.space.SpaceFeature;
@@ -42,13 +44,16 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 start.environment(), clock, new JetcdClients(), questions, new HostQuestions(questions));
         SnapshotFeature snapshots = new SnapshotFeature(shared);
         ClusterFeature clusters = new ClusterFeature(shared, snapshots::save);
+        Jobs jobs = new Jobs(shared::sessions, questions, clock);
         return new QuorateWiring(
                 shared,
-                new ConsoleWiring(shared, questions, features(shared, snapshots, clusters), clusters::versions));
+                new ConsoleWiring(
+                        shared, questions, features(shared, snapshots, clusters, jobs), clusters::versions, jobs));
     }
 
     /** The features, in the order in which help lists their commands. */
-    private static List<Feature> features(SharedServices shared, SnapshotFeature snapshots, ClusterFeature clusters) {
+    private static List<Feature> features(
+            SharedServices shared, SnapshotFeature snapshots, ClusterFeature clusters, Jobs jobs) {
         return List.of(
                 new ContextFeature(shared),
                 new KvFeature(shared),
@@ -61,7 +66,9 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 clusters,
                 new UpgradeFeature(shared, snapshots::save),
                 new DoctorFeature(shared),
-                new TopFeature(shared),
+                new TopFeature(
+                        shared,
+                        () -> jobs.running().stream().map(JobStatus::summary).toList()),
                 new MaintenanceFeature(shared),
                 new CheckFeature(shared),
                 new MirrorFeature(shared),

@@ -50,6 +50,7 @@ class ArchitectureTest {
             "finding",
             "guard",
             "health",
+            "job",
             "nodeconfig",
             "operation",
             "output",

@@ -24,6 +24,7 @@ import java.util.function.Predicate;
  * @param reparses whether a line has words that are parsed again, as a transaction or a line of a remote shell; values of
  *     variables with quotes, blanks or other special characters are refused there
  * @param repeatable whether {@code every} may run it repeatedly, if it only reads
+ * @param foregroundOnly whether it uses the terminal itself, so that it cannot run in a job
  * @param scriptCheck an additional check of its lines in a script, made before the script runs
  * @param arguments in order; only the last may take more than one word
  * @param flags its own flags, without the global options
@@ -46,6 +47,7 @@ public record CommandSpec(
         boolean readsInput,
         Predicate<Values> reparses,
         boolean repeatable,
+        boolean foregroundOnly,
         ScriptCheck scriptCheck,
         List<Argument<?>> arguments,
         List<Flag<?>> flags,
@@ -86,6 +88,7 @@ public record CommandSpec(
                 readsInput,
                 reparses,
                 repeatable,
+                foregroundOnly,
                 scriptCheck,
                 arguments,
                 flags,
@@ -118,6 +121,7 @@ public record CommandSpec(
         private Predicate<Values> reparses = line -> false;
         private boolean repeatable = true;
         private ScriptCheck scriptCheck = line -> {};
+        private boolean foregroundOnly;
         private boolean hidden;
 
         private Builder(String words, String summary) {
@@ -209,6 +213,12 @@ public record CommandSpec(
             return this;
         }
 
+        /** The command uses the terminal itself, so it can neither run in a job nor be repeated. */
+        public Builder foregroundOnly() {
+            foregroundOnly = true;
+            return notRepeatable();
+        }
+
         public Builder inScripts(ScriptCheck check) {
             scriptCheck = check;
             return this;
@@ -246,6 +256,7 @@ public record CommandSpec(
                     readsInput,
                     reparses,
                     repeatable,
+                    foregroundOnly,
                     scriptCheck,
                     arguments,
                     flags,

@@ -17,6 +17,9 @@ public record EditorProgram(String command) {
     /** Without a terminal, the editor gets no input: the rest of standard input may belong to another program. */
     private static final String INPUT = "[ -t 0 ] || exec < /dev/null; ";
 
+    /** Keeps the shell alive, so that the editor decides what Ctrl-C means. */
+    private static final String CTRL_C = "trap : INT; ";
+
     private static final long GRACE_MILLISECONDS = 300;
 
     /** {@code $VISUAL}, {@code $EDITOR} or {@code vi}. */
@@ -32,7 +35,7 @@ public record EditorProgram(String command) {
 
     /** Edits {@code file} and waits until the editor ends. Returns whether it succeeded. */
     public boolean edit(Path file) throws IOException, InterruptedException {
-        String line = INPUT + command + " \"$1\"";
+        String line = CTRL_C + INPUT + command + " \"$1\"";
         Process editor = new ProcessBuilder("sh", "-c", line, "sh", file.toString())
                 .inheritIO()
                 .start();

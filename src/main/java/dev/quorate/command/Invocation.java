@@ -16,6 +16,11 @@ public interface Invocation extends CheckedLine {
     /** Writes a result to standard output in the chosen format. */
     void print(View view);
 
+    /** Shows what the operator is about to confirm. It appears at the terminal even if the output is redirected. */
+    default void preview(View view) {
+        print(view);
+    }
+
     /** The output format. {@code AUTO} is already resolved for results that are not lists. */
     OutputFormat format();
 
@@ -24,6 +29,11 @@ public interface Invocation extends CheckedLine {
 
     /** Takes over the operator's screen for a live view; empty without a terminal that can show one. */
     Optional<LiveScreen> openScreen();
+
+    /** Leaves the terminal to a program that the line starts. Meanwhile, Ctrl-C is for that program only. */
+    default TerminalMode lendTerminal() {
+        return TerminalMode.UNCHANGED;
+    }
 
     /** Standard output, for bytes that are written without any formatting. */
     OutputStream output();

@@ -3,6 +3,7 @@ package dev.quorate.command;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.job.JobScope;
 import dev.quorate.output.RawText;
 import java.io.File;
 import java.io.IOException;
@@ -43,7 +44,8 @@ public final class Subprocess implements AutoCloseable {
                     "\"" + words.getFirst() + "\" cannot be given bytes that are not UTF-8",
                     "run it by a script that names them itself");
         }
-        var builder = new ProcessBuilder(words)
+        var builder = new ProcessBuilder(JobScope.commandLine(words))
+                .redirectErrorStream(JobScope.isActive())
                 .redirectInput(Redirect.from(new File("/dev/null")))
                 .redirectError(Redirect.INHERIT);
         builder.environment().putAll(variables);

@@ -35,4 +35,8 @@ public final class Lazy<T> implements Supplier<T> {
             action.accept(present);
         }
     }
+
+    public synchronized boolean isMade() {
+        return made != null;
+    }
 }

@@ -63,17 +63,34 @@ public final class SettingCommands implements CommandGroup {
                         .group(GROUP)
                         .changesSession()
                         .arguments(NAME)
-                        .runs(this::unset));
+                        .runs(this::unset),
+                CommandSpec.named("x", "Turns the setting expand on or off, as \\x does in psql")
+                        .group(GROUP)
+                        .changesSession()
+                        .hide()
+                        .runs(this::toggleExpand));
     }
 
     private void set(Invocation line) {
-        connections.forgetPasswords();
+        forgetPasswords(line.get(NAME));
         sessions.change(resolver.with(sessions.standing(), line.get(NAME), line.get(VALUE)));
     }
 
     private void unset(Invocation line) {
-        connections.forgetPasswords();
+        forgetPasswords(line.get(NAME));
         sessions.change(resolver.without(sessions.standing(), line.get(NAME)));
+    }
+
+    private void forgetPasswords(SettingName changed) {
+        if (changed.part() == SettingName.Part.CONNECTION) {
+            connections.forgetPasswords();
+        }
+    }
+
+    private void toggleExpand(Invocation line) {
+        String next = sessions.standing().options().expand() ? "off" : "on";
+        sessions.change(resolver.with(sessions.standing(), SettingName.EXPAND, next));
+        line.note("expand is " + next);
     }
 
     /** Secrets cannot be set, as they would stay on the screen and in the history. The context is changed with {@code use}. */

@@ -57,6 +57,7 @@ final class KeyEdit {
                           edit /app/config.yaml\
                         """)
                 .arguments(KEY)
+                .foregroundOnly()
                 .effect(Effect.WRITES);
     }
 
@@ -84,7 +85,7 @@ final class KeyEdit {
     }
 
     private Bytes edited(EditedFile file, Invocation line) throws IOException, InterruptedException {
-        try {
+        try (var _ = line.lendTerminal()) {
             return file.edited(editor).orElseThrow(() -> editorFailed(file));
         } catch (InterruptedException e) {
             file.kept().ifPresent(text -> line.note(whereItIs(text)));

@@ -37,7 +37,7 @@ record Agreement(Invocation line, OwnNames names, Function<PlanReport, Risk> ris
             if (shown.open()) {
                 line.note("there is more to do than shown before:");
             }
-            line.print(new PlanView(found, names, false));
+            line.preview(new PlanView(found, names, false));
             requireWay(found);
             new Confirmation(line).of(risk.apply(found));
             shown = found;

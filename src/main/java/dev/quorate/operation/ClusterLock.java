@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Prevents two consoles from changing a cluster at the same time. */
-final class ClusterLock {
+public final class ClusterLock {
+
+    private static final Pattern PROCESS = Pattern.compile(", process (\\d{1,18}), ");
 
     /** Work that runs while the lock is held. */
     @FunctionalInterface
@@ -56,8 +59,35 @@ final class ClusterLock {
     private static OperatorException taken(ClusterHome home, String holder) {
         return OperatorException.of(
                 ExitCode.ERROR,
-                "another console is changing %s: %s"
-                        .formatted(home.directory().getFileName(), holder.isEmpty() ? "it has just started" : holder),
-                "wait until it ends, or end that process, then try again");
+                "%s is changing %s: %s"
+                        .formatted(
+                                isOwn(holder) ? "a job of this console" : "another console",
+                                home.directory().getFileName(),
+                                holder.isEmpty() ? "it has just started" : holder),
+                isOwn(holder)
+                        ? "wait until it ends: jobs shows how far it is, stop ends it"
+                        : "wait until it ends, or end that process, then try again");
+    }
+
+    /** The command with which another console is changing the cluster, with its user and its start; empty if there is none. */
+    public static Optional<String> otherHolder(ClusterHome home) {
+        try {
+            return Optional.of(LockFile.holder(home.lock()))
+                    .filter(holder -> process(holder).isPresent() && !isOwn(holder));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isOwn(String holder) {
+        return process(holder).filter(ProcessHandle.current()::equals).isPresent();
+    }
+
+    /** Empty if it has ended: a console that was killed leaves its text in the file. */
+    private static Optional<ProcessHandle> process(String holder) {
+        return PROCESS.matcher(holder)
+                .results()
+                .findFirst()
+                .flatMap(found -> ProcessHandle.of(Long.parseLong(found.group(1))));
     }
 }

@@ -17,6 +17,6 @@ public enum OutputFormat {
         if (this != AUTO) {
             return this;
         }
-        return surface.terminal() && view.tabular() ? TABLE : SIMPLE;
+        return (surface.terminal() || surface.expands()) && view.tabular() ? TABLE : SIMPLE;
     }
 }

@@ -9,15 +9,17 @@ import java.util.function.IntSupplier;
 public final class Surface {
 
     /** A pipe or a file: exact bytes, unlimited width. */
-    public static final Surface PIPE = new Surface(false, () -> Integer.MAX_VALUE);
+    public static final Surface PIPE = new Surface(false, () -> Integer.MAX_VALUE, false);
 
     private static final int UNKNOWN = 0;
 
     private final boolean terminal;
     private final IntSupplier columns;
+    private final boolean expands;
     private int width = UNKNOWN;
 
-    private Surface(boolean terminal, IntSupplier columns) {
+    private Surface(boolean terminal, IntSupplier columns, boolean expands) {
+        this.expands = expands;
         this.terminal = terminal;
         this.columns = columns;
     }
@@ -28,7 +30,7 @@ public final class Surface {
 
     /** @param columns called once, when the width is first needed */
     public static Surface terminal(IntSupplier columns) {
-        return new Surface(true, columns);
+        return new Surface(true, columns, false);
     }
 
     /** Whether the output goes to a terminal. */
@@ -42,5 +44,14 @@ public final class Surface {
             width = columns.getAsInt();
         }
         return width;
+    }
+
+    /** The same, but tables are written with one cell per line. */
+    public Surface expanding() {
+        return new Surface(terminal, this::width, true);
+    }
+
+    boolean expands() {
+        return expands;
     }
 }

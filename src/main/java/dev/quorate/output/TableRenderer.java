@@ -30,14 +30,17 @@ final class TableRenderer {
     }
 
     void write(Table table) {
-        boolean asEtcdctl = table.alignment() == Alignment.RIGHT && !surface.terminal() && border == TableBorder.ASCII;
+        boolean asEtcdctl = table.alignment() == Alignment.RIGHT
+                && !surface.terminal()
+                && !surface.expands()
+                && border == TableBorder.ASCII;
         Iterator<List<String>> rows = table.rows().iterator();
         List<List<CellText>> measured = new ArrayList<>();
         measured.add(headings(table));
         while (rows.hasNext() && measured.size() <= MEASURED_ROWS) {
             measured.add(cells(rows.next(), asEtcdctl));
         }
-        Layout layout = layout(table, measured);
+        Layout layout = surface.expands() ? new Records(measured.getFirst()) : layout(table, measured);
         layout.begin(measured.getFirst(), measured.size() > 1);
         measured.stream().skip(1).forEach(layout::row);
         rows.forEachRemaining(row -> layout.row(cells(row, asEtcdctl)));
@@ -182,7 +185,10 @@ final class TableRenderer {
         public void row(List<CellText> cells) {
             for (int i = 0; i < cells.size(); i++) {
                 String name = String.join(" ", headings.get(i).lines());
-                for (String line : cells.get(i).within(Math.max(1, surface.width() - label - 2), MOST_LINES)) {
+                for (String line : cells.get(i)
+                        .within(
+                                Math.max(1, surface.width() - label - 2),
+                                surface.expands() ? Integer.MAX_VALUE : MOST_LINES)) {
                     out.line((name + " ".repeat(label - DisplayWidth.of(name) + 2) + line).stripTrailing());
                     name = "";
                 }

@@ -45,7 +45,9 @@ public final class PlanRunner {
     /** Like {@link #run(Plan, PlanListener)}, but asks {@code operator} the questions of the stages. */
     public PlanReport run(Plan plan, PlanListener listener, PlanQuestions operator) {
         Manner changing = new Manner(_ -> StepRun::make, StageFailure::of, true, operator);
-        return take(plan, new OneAtATime(listener), changing);
+        try (PlanMeter meter = new PlanMeter()) {
+            return take(plan, new OneAtATime(listener, meter), changing);
+        }
     }
 
     /**

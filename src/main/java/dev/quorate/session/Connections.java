@@ -7,6 +7,7 @@ import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.failure.Refusal;
+import dev.quorate.job.JobLocal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,10 @@ public final class Connections implements AutoCloseable {
     private final Sessions sessions;
     private final EtcdClientFactory clients;
     private final Passwords passwords;
-    private final Map<Way, EtcdClient> open = new LinkedHashMap<>(KEPT, 0.75f, true);
+
+    /** Each job has its own, so that lines at the prompt never close a client that a job uses. */
+    private final JobLocal<Map<Way, EtcdClient>> kept =
+            new JobLocal<>(() -> new LinkedHashMap<>(KEPT, 0.75f, true), this::close);
 
     /**
      * Identifies a client by its settings and files. A client reads its certificates only once, so renewed files need a
@@ -143,6 +147,7 @@ public final class Connections implements AutoCloseable {
     }
 
     private synchronized EtcdClient client(EtcdSettings settings) {
+        Map<Way, EtcdClient> open = kept.get();
         Way way = Way.of(settings);
         EtcdClient known = open.get(way);
         if (known != null) {
@@ -170,7 +175,11 @@ public final class Connections implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
+        close(kept.get());
+    }
+
+    private synchronized void close(Map<Way, EtcdClient> open) {
         open.values().forEach(EtcdClient::close);
         open.clear();
     }

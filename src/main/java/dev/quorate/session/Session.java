@@ -31,6 +31,7 @@ public record Session(
      * @param dryRun shows what would change, but changes nothing
      * @param debug adds stack traces to failures
      * @param pager shows results that do not fit the screen page by page
+     * @param expand writes tables with one cell per line
      * @param secrets which values are kept out of the history and the logs
      */
     public record Options(
@@ -41,9 +42,10 @@ public record Session(
             boolean dryRun,
             boolean debug,
             boolean pager,
+            boolean expand,
             SecretRule secrets) {
         public static final Options DEFAULT =
-                new Options(OutputFormat.AUTO, Compat.AUTO, false, false, false, false, true, SecretRule.USUAL);
+                new Options(OutputFormat.AUTO, Compat.AUTO, false, false, false, false, true, false, SecretRule.USUAL);
     }
 
     /** A session without a record of where its settings came from. */

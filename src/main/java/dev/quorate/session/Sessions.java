@@ -1,5 +1,6 @@
 package dev.quorate.session;
 
+import dev.quorate.job.JobLocal;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
@@ -12,10 +13,10 @@ public final class Sessions {
 
     private static final ScopedValue<Optional<Session>> OVERLAY = ScopedValue.newInstance();
 
-    private final AtomicReference<Session> standing;
+    private final JobLocal<AtomicReference<Session>> standing;
 
     public Sessions(Session first) {
-        standing = new AtomicReference<>(first);
+        standing = new JobLocal<>(() -> new AtomicReference<>(first));
     }
 
     /** The line's own session if it has one, else the standing one. */
@@ -23,13 +24,13 @@ public final class Sessions {
         return OVERLAY.orElse(Optional.empty()).orElseGet(this::standing);
     }
 
-    /** The session that lines start with. */
+    /** The session that lines start with. Each job has its own. */
     public Session standing() {
-        return SCRIPT.orElse(standing).get();
+        return SCRIPT.orElse(standing.get()).get();
     }
 
     public void change(Session next) {
-        SCRIPT.orElse(standing).set(next);
+        SCRIPT.orElse(standing.get()).set(next);
     }
 
     /** Runs {@code line} with {@code overlay} as its own session. */

@@ -114,6 +114,12 @@ public enum SettingName {
             "auto",
             "etcdctl release whose output format is used; auto follows the server"),
     HEX("hex", Part.BEHAVIOUR, ValueTypes.BOOL, "false", "writes keys, values and ids in hexadecimal"),
+    EXPAND(
+            "expand",
+            Part.BEHAVIOUR,
+            ValueTypes.ON_OR_OFF,
+            "false",
+            "writes tables with all columns, one cell per line"),
     DEBUG("debug", Part.BEHAVIOUR, ValueTypes.BOOL, "false", "adds stack traces to failures"),
     HISTORY_VALUES(
             "history-values",
@@ -132,7 +138,7 @@ public enum SettingName {
             Part.CONSOLE,
             ValueTypes.ON_OR_OFF,
             "true",
-            "opens results that do not fit the screen in less; off prints them instead"),
+            "shows results that do not fit the screen page by page; off prints them instead"),
     YES("yes", Part.LINE, ValueTypes.BOOL, "false", "answers every confirmation with yes"),
     DRY_RUN("dry-run", Part.LINE, ValueTypes.BOOL, "false", "shows what would change, but changes nothing"),
     CONTEXT(
@@ -216,7 +222,7 @@ public enum SettingName {
         if (part == Part.LINE) {
             return Optional.empty();
         }
-        String prefix = part == Part.CONSOLE || this == COMPAT ? "QUORATE_" : "ETCDCTL_";
+        String prefix = part == Part.CONSOLE || this == COMPAT || this == EXPAND ? "QUORATE_" : "ETCDCTL_";
         return Optional.of(prefix + word.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
@@ -240,7 +246,7 @@ public enum SettingName {
 
     /** The flag for this setting. {@link #join} combines the values given to it. */
     public Flag<?> flag() {
-        if (type.equals(ValueTypes.BOOL)) {
+        if (type.equals(ValueTypes.BOOL) || this == EXPAND) {
             Flag<Boolean> flag = Flag.bool(word, Boolean.parseBoolean(fallback), description);
             return this == YES ? flag.shortName('y') : flag;
         }

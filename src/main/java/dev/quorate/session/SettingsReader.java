@@ -109,6 +109,7 @@ final class SettingsReader {
                 flag(SettingName.DRY_RUN),
                 flag(SettingName.DEBUG),
                 flag(SettingName.PAGER),
+                flag(SettingName.EXPAND),
                 SecretRule.of(word(SettingName.SECRET_WORDS), !flag(SettingName.HISTORY_VALUES)));
     }
 

@@ -5,6 +5,7 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.files.Disk;
 import dev.quorate.files.PrivateFiles;
+import dev.quorate.job.ProgressMeter;
 import dev.quorate.snapshot.bolt.BoltDatabase;
 import dev.quorate.snapshot.bolt.DamagedException;
 import java.io.IOException;
@@ -27,6 +28,7 @@ final class PartFile implements Maintenance.SnapshotSink, AutoCloseable {
     private final FileChannel channel;
     private TrailingDigest digest = new TrailingDigest();
     private boolean finished;
+    private final ProgressMeter meter = ProgressMeter.start();
 
     private PartFile(Path file, Path part, FileChannel channel) {
         this.file = file;
@@ -91,6 +93,7 @@ final class PartFile implements Maintenance.SnapshotSink, AutoCloseable {
         while (bytes.hasRemaining()) {
             channel.write(bytes);
         }
+        meter.report("download snapshot", size(), size() + remaining);
     }
 
     /** Discards what was written, so that the download can start again. */
@@ -154,7 +157,8 @@ final class PartFile implements Maintenance.SnapshotSink, AutoCloseable {
     /** Deletes the part file, unless it was renamed. */
     @Override
     public void close() {
-        try (channel) {
+        try (channel;
+                meter) {
             if (!finished) {
                 Files.deleteIfExists(part);
             }

@@ -1,5 +1,6 @@
 package dev.quorate.time;
 
+import dev.quorate.job.JobLocal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,9 +14,7 @@ import java.util.function.Supplier;
 public final class WorkingClock extends Clock {
 
     private final Clock real;
-    private Duration stood = Duration.ZERO;
-    private Instant stopped = Instant.EPOCH;
-    private int questions;
+    private final JobLocal<Pauses> pauses = new JobLocal<>(Pauses::new);
 
     public WorkingClock(Clock real) {
         this.real = real;
@@ -28,29 +27,17 @@ public final class WorkingClock extends Clock {
 
     /** Stops the clock until {@code question} and any others asked in the meantime are answered. */
     public <T> T during(Supplier<T> question) {
-        stop();
+        pauses.get().stop();
         try {
             return question.get();
         } finally {
-            goOn();
-        }
-    }
-
-    private synchronized void stop() {
-        if (questions++ == 0) {
-            stopped = real.instant();
-        }
-    }
-
-    private synchronized void goOn() {
-        if (--questions == 0) {
-            stood = stood.plus(Duration.between(stopped, real.instant()));
+            pauses.get().goOn();
         }
     }
 
     @Override
-    public synchronized Instant instant() {
-        return (questions == 0 ? real.instant() : stopped).minus(stood);
+    public Instant instant() {
+        return pauses.get().instant();
     }
 
     @Override
@@ -61,5 +48,29 @@ public final class WorkingClock extends Clock {
     @Override
     public Clock withZone(ZoneId zone) {
         throw new UnsupportedOperationException("it has no time of day");
+    }
+
+    /** The time spent on questions. A question of a job stops the clock for that job only. */
+    private final class Pauses {
+
+        private Duration stood = Duration.ZERO;
+        private Instant stopped = Instant.EPOCH;
+        private int questions;
+
+        synchronized void stop() {
+            if (questions++ == 0) {
+                stopped = real.instant();
+            }
+        }
+
+        synchronized void goOn() {
+            if (--questions == 0) {
+                stood = stood.plus(Duration.between(stopped, real.instant()));
+            }
+        }
+
+        synchronized Instant instant() {
+            return (questions == 0 ? real.instant() : stopped).minus(stood);
+        }
     }
 }

@@ -146,7 +146,8 @@ final class ClusterMonitor implements AutoCloseable {
                 newest,
                 monitor.flatMap(MemberMonitor::certificate)
                         .map(certificate ->
-                                Duration.between(now, certificate.getNotAfter().toInstant())));
+                                Duration.between(now, certificate.getNotAfter().toInstant())),
+                monitor.map(MemberMonitor::latencies).orElse(List.of()));
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.time.Clock;
 import java.time.Duration;
 
 /** Watches the cluster of the session. */
-record ClusterMonitors(Sessions sessions, Connections connections, Clock clock) {
+record ClusterMonitors(Sessions sessions, Connections connections, Clock clock, RunningWork work) {
 
     /** @throws dev.quorate.failure.OperatorException if no member reports the state of the cluster */
     ClusterMonitor start(Duration interval) throws InterruptedException {
@@ -19,7 +19,7 @@ record ClusterMonitors(Sessions sessions, Connections connections, Clock clock) 
     }
 
     LiveTop live(ClusterMonitor monitor) {
-        return new LiveTop(monitor, sessions.current().cluster(), clock.getZone());
+        return new LiveTop(monitor, sessions.current().cluster(), clock.getZone(), work);
     }
 
     BatchTop batch(ClusterMonitor monitor) {

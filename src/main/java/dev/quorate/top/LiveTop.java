@@ -14,8 +14,10 @@ final class LiveTop {
     private final ClusterMonitor monitor;
     private final Optional<String> cluster;
     private final ZoneId zone;
+    private final RunningWork work;
 
-    LiveTop(ClusterMonitor monitor, Optional<String> cluster, ZoneId zone) {
+    LiveTop(ClusterMonitor monitor, Optional<String> cluster, ZoneId zone, RunningWork work) {
+        this.work = work;
         this.monitor = monitor;
         this.cluster = cluster;
         this.zone = zone;
@@ -28,7 +30,7 @@ final class LiveTop {
             while (!controls.left()) {
                 reading = controls.paused() ? reading : monitor.reading(cluster);
                 TopPainter painter = new TopPainter(zone, screen.columns(), screen.unicode());
-                screen.show(painter.page(reading, controls));
+                screen.show(painter.page(reading, controls, work.lines(reading)));
                 ClusterReading shown = reading;
                 screen.key(FRAME)
                         .ifPresent(key -> controls.press(

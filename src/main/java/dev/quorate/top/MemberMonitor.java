@@ -10,6 +10,7 @@ import dev.quorate.health.MemberState;
 import dev.quorate.session.Reply;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -58,6 +59,10 @@ final class MemberMonitor implements AutoCloseable {
             failure = Optional.of(Failure.of(ExitCode.BAD_CONNECTION, endpoint + " is served by another member"));
         }
         return new MemberState(member, Optional.of(endpoint), own, failure, reply.took());
+    }
+
+    List<Optional<Duration>> latencies() {
+        return status.latencies();
     }
 
     /** Empty if the last attempt to read them failed. */

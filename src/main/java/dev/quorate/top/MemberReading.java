@@ -4,6 +4,7 @@ import dev.quorate.etcd.EndpointStatus;
 import dev.quorate.health.MemberQuotas;
 import dev.quorate.health.MemberState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,9 +12,14 @@ import java.util.Optional;
  *
  * @param newestIndex the highest raft index of any member
  * @param certificateLeft how long its server certificate is still valid; negative if it has expired
+ * @param latencies of its last status calls, oldest first; empty where it did not answer
  */
 record MemberReading(
-        MemberState state, Optional<RecentMetrics> metrics, long newestIndex, Optional<Duration> certificateLeft) {
+        MemberState state,
+        Optional<RecentMetrics> metrics,
+        long newestIndex,
+        Optional<Duration> certificateLeft,
+        List<Optional<Duration>> latencies) {
 
     Optional<EndpointStatus> status() {
         return state.status();

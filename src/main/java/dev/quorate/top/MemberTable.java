@@ -4,9 +4,12 @@ import dev.quorate.output.Emphasis;
 import dev.quorate.output.StyledLine;
 import dev.quorate.output.Visible;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The members as a table that fits the screen. */
 final class MemberTable {
@@ -15,6 +18,8 @@ final class MemberTable {
     private static final int NARROW_BAR_WIDTH = 4;
     private static final int NARROW = 100;
     private static final int LONGEST_NAME = 24;
+    private static final Set<TopColumn> AT_LEFT =
+            EnumSet.of(TopColumn.NAME, TopColumn.ROLE, TopColumn.VERSION, TopColumn.LATENCY, TopColumn.DATABASE);
 
     private final boolean unicode;
     private final int barWidth;
@@ -30,12 +35,20 @@ final class MemberTable {
             widths.put(column, widest(column));
         }
         List<TopColumn> fitting = new ArrayList<>(List.of(TopColumn.values()));
-        for (TopColumn expendable : TopColumn.expendableFirst()) {
+        for (TopColumn expendable : expendableFirst(members)) {
             if (fitting.stream().mapToInt(column -> width(column) + 1).sum() - 1 > width) {
                 fitting.remove(expendable);
             }
         }
         this.columns = List.copyOf(fitting);
+    }
+
+    /** Columns with a warning are left out last. */
+    private static List<TopColumn> expendableFirst(List<MemberReading> members) {
+        return TopColumn.expendableFirst().stream()
+                .sorted(Comparator.comparing(column -> members.stream()
+                        .anyMatch(member -> !column.sign(column.of(member)).isEmpty())))
+                .toList();
     }
 
     /** The columns for which there is room. */
@@ -68,9 +81,14 @@ final class MemberTable {
     private StyledLine cell(TopColumn column, MemberReading member) {
         TopCell cell = column.of(member);
         if (column == TopColumn.DATABASE && member.full().isPresent()) {
-            return bar(member).and(" %4s".formatted(cell.text()), cell.emphasis());
+            return bar(member).and(" %4s".formatted(cell.text() + column.sign(cell)), cell.emphasis());
         }
-        return StyledLine.of(column == TopColumn.NAME ? shortened(cell.text()) : cell.text(), cell.emphasis());
+        if (column == TopColumn.LATENCY && !member.latencies().isEmpty()) {
+            return StyledLine.of(Sparkline.of(member.latencies(), barWidth, unicode))
+                    .and(" %6s".formatted(cell.text() + column.sign(cell)), cell.emphasis());
+        }
+        return StyledLine.of(
+                column == TopColumn.NAME ? shortened(cell.text()) : cell.text() + column.sign(cell), cell.emphasis());
     }
 
     private static String shortened(String name) {
@@ -110,11 +128,12 @@ final class MemberTable {
         return line;
     }
 
-    /** Adds a cell. Text begins at the left of its column, and numbers end at the right. */
+    /** Adds a cell. Text and bars begin at the left of their column, and numbers end at the right. */
     private StyledLine add(StyledLine line, TopColumn column, StyledLine cell) {
         StyledLine space = StyledLine.of(" ".repeat(Math.max(0, width(column) - cell.width())));
         StyledLine before = line.parts().isEmpty() ? line : line.and(" ", Emphasis.NONE);
-        boolean text = column == TopColumn.NAME || column == TopColumn.ROLE || column == TopColumn.VERSION;
-        return text ? before.and(cell).and(space) : before.and(space).and(cell);
+        return AT_LEFT.contains(column)
+                ? before.and(cell).and(space)
+                : before.and(space).and(cell);
     }
 }

@@ -6,6 +6,8 @@ import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import dev.quorate.time.Sleeper;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -18,6 +20,9 @@ final class RepeatedQuery<T> implements AutoCloseable {
     /** How soon a change of the interval takes effect. */
     private static final Duration GLANCE = Duration.ofMillis(200);
 
+    private static final int LATENCIES_KEPT = 10;
+
+    private final Deque<Optional<Duration>> latencies = new ArrayDeque<>();
     private final Endpoint endpoint;
     private final Supplier<Duration> interval;
     private final Function<Endpoint, T> question;
@@ -39,12 +44,25 @@ final class RepeatedQuery<T> implements AutoCloseable {
         long begin = System.nanoTime();
         try {
             while (true) {
-                last = EndpointQuery.ask(List.of(endpoint), patience, question).getFirst();
+                keep(EndpointQuery.ask(List.of(endpoint), patience, question).getFirst());
                 begin = awaitNext(begin);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private synchronized void keep(Reply<T> reply) {
+        last = reply;
+        latencies.add(reply.value().map(_ -> reply.took()));
+        if (latencies.size() > LATENCIES_KEPT) {
+            latencies.remove();
+        }
+    }
+
+    /** How long the last queries took, oldest first; empty for those that failed. */
+    synchronized List<Optional<Duration>> latencies() {
+        return List.copyOf(latencies);
     }
 
     /** Waits until the next query is due, and returns when that was. */

@@ -24,7 +24,7 @@ enum TopColumn {
     LATENCY(
             "LATENCY",
             2,
-            "how long its last status call took, from here",
+            "time of its last status calls, from here; x is no answer",
             member -> TopCell.seconds(
                     member.status().map(_ -> member.state().latency().toNanos() / 1e9), new Limits(0.5, 1))),
     INDEX(
@@ -127,6 +127,18 @@ enum TopColumn {
 
     TopCell of(MemberReading member) {
         return cell.apply(member);
+    }
+
+    /** Says without colour that the number in {@code shown} is beyond a limit. */
+    String sign(TopCell shown) {
+        if (this == ROLE) {
+            return "";
+        }
+        return switch (shown.emphasis()) {
+            case WARNING -> "!";
+            case BAD -> "!!";
+            case NONE, GOOD, HEADING, FAINT, MARKED -> "";
+        };
     }
 
     /** Whether it may be left out on a narrow terminal. */

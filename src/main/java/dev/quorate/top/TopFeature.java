@@ -4,12 +4,18 @@ import dev.quorate.command.CommandGroup;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import java.util.List;
+import java.util.function.Supplier;
 
-/** The live view of a cluster. */
-public record TopFeature(SharedServices shared) implements Feature {
+/**
+ * The live view of a cluster.
+ *
+ * @param jobs one line for each running job of the console
+ */
+public record TopFeature(SharedServices shared, Supplier<List<String>> jobs) implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
-        return List.of(new TopCommands(new ClusterMonitors(shared.sessions(), shared.connections(), shared.clock())));
+        return List.of(new TopCommands(new ClusterMonitors(
+                shared.sessions(), shared.connections(), shared.clock(), new RunningWork(jobs, shared.home()))));
     }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 final class TopPainter {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
+    private static final int MOST_JOBS = 4;
     private static final String GAP = "  ";
 
     private final ZoneId zone;
@@ -35,12 +36,21 @@ final class TopPainter {
         return new MemberTable(controls.inOrder(reading.members()), width, unicode);
     }
 
-    /** All lines of the screen. */
-    List<StyledLine> page(ClusterReading reading, TopControls controls) {
+    /** All lines of the screen. {@code work} has one line for each running job or plan. */
+    List<StyledLine> page(ClusterReading reading, TopControls controls, List<String> work) {
         if (controls.page() == TopControls.Page.HELP) {
             return help();
         }
         List<StyledLine> lines = new ArrayList<>(header(reading, controls));
+        work.stream()
+                .limit(MOST_JOBS)
+                .flatMap(
+                        line -> Folding.fold(Visible.line(line), width).stream().limit(2))
+                .map(StyledLine::of)
+                .forEach(lines::add);
+        if (work.size() > MOST_JOBS) {
+            lines.add(StyledLine.of("and " + (work.size() - MOST_JOBS) + " more"));
+        }
         lines.add(StyledLine.EMPTY);
         boolean all = controls.page() == TopControls.Page.MEMBERS;
         lines.addAll(all ? members(reading, controls) : oneMember(reading, controls));
@@ -84,7 +94,9 @@ final class TopPainter {
         if (!reading.state().quorum()) {
             return StyledLine.of("NO QUORUM " + count, Emphasis.BAD);
         }
-        return StyledLine.of("quorum " + count, votes.unhealthy() == 0 ? Emphasis.GOOD : Emphasis.WARNING);
+        return StyledLine.of(
+                "quorum " + count + " (can lose " + votes.tolerance() + ")",
+                votes.unhealthy() == 0 ? Emphasis.GOOD : Emphasis.WARNING);
     }
 
     private static StyledLine alarms(ClusterReading reading) {
@@ -171,7 +183,7 @@ final class TopPainter {
                     : column.meaning();
             if (!cell.equals(TopCell.UNKNOWN)) {
                 lines.add(StyledLine.of("%-11s".formatted(column.title()), Emphasis.HEADING)
-                        .and("%-12s ".formatted(cell.text()), cell.emphasis())
+                        .and("%-12s ".formatted(cell.text() + column.sign(cell)), cell.emphasis())
                         .and(meaning, Emphasis.FAINT));
             }
         }
@@ -182,8 +194,9 @@ final class TopPainter {
         List<StyledLine> lines = new ArrayList<>();
         lines.add(StyledLine.of("q, Ctrl-C quit   Esc back   s, Left, Right sort by another column   r reverse"));
         lines.add(StyledLine.of("Up, Down, Enter one member   p, Space pause   + - interval   h, ? this help"));
-        lines.add(StyledLine.of("DB bar: "
-                + (unicode ? "█ in use  ▒ freed by defrag  · left" : "# in use  = freed by defrag  . left")));
+        lines.add(StyledLine.of(
+                "DB bar: " + (unicode ? "█ in use  ▒ freed by defrag  · left" : "# in use  = freed by defrag  . left")
+                        + "   ! warning  !! critical"));
         lines.add(StyledLine.of("Times are of the last minute, rates since the previous reading. - means unknown."));
         for (TopColumn column : TopColumn.values()) {
             if (column != TopColumn.NAME) {

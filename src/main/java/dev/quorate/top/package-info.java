@@ -6,7 +6,7 @@
  * input of the live view and of the batch output. Rates are differences between two readings of a member's metrics.
  *
  * <p>To add a column, add a constant to {@link dev.quorate.top.TopColumn}. The package may use {@code session}, {@code etcd},
- * {@code health}, {@code command}, {@code output}, {@code concurrent}, {@code time} and {@code failure}.
+ * {@code health}, {@code operation}, {@code command}, {@code output}, {@code concurrent}, {@code time} and {@code failure}.
  */
 @NullMarked
 package dev.quorate.top;

@@ -20,7 +20,7 @@ class ClusterLockTest {
     private Path directory;
 
     @Test
-    void refusesASecondConsoleAndTellsWhoIsTheFirst() throws Exception {
+    void refusesASecondChangeAndTellsWhoIsTheFirst() throws Exception {
         ClusterHome home = new ClusterHome(directory.resolve("prod"));
 
         ClusterLock.during(
@@ -32,7 +32,7 @@ class ClusterLockTest {
                         }))
                         .isInstanceOf(OperatorException.class)
                         .hasMessage(
-                                "another console is changing prod: cluster up of %s, process %d, since 2026-11-20T12:00:00Z"
+                                "a job of this console is changing prod: cluster up of %s, process %d, since 2026-11-20T12:00:00Z"
                                         .formatted(
                                                 System.getProperty("user.name"),
                                                 ProcessHandle.current().pid())));
@@ -48,5 +48,16 @@ class ClusterLockTest {
 
         assertThat(done).hasToString("work");
         assertThat(home.lock()).isEmptyFile();
+    }
+
+    @Test
+    void namesThePlanOfAnotherConsoleOnlyWhileItsProcessRuns() throws Exception {
+        ClusterHome home = new ClusterHome(directory);
+        String plan = "defrag of alice, process %d, since 2026-11-20T11:00:00Z";
+
+        Files.writeString(home.lock(), plan.formatted(1));
+        assertThat(ClusterLock.otherHolder(home)).contains(plan.formatted(1));
+        Files.writeString(home.lock(), plan.formatted(Integer.MAX_VALUE));
+        assertThat(ClusterLock.otherHolder(home)).isEmpty();
     }
 }

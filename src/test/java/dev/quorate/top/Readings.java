@@ -34,7 +34,14 @@ final class Readings {
     private static ClusterReading of(MemberState... members) {
         ClusterState state = new ClusterState(7, List.of(members), Optional.empty());
         List<MemberReading> readings = Stream.of(members)
-                .map(member -> new MemberReading(member, Optional.empty(), 5000, Optional.of(Duration.ofDays(20))))
+                .map(member -> new MemberReading(
+                        member,
+                        Optional.empty(),
+                        5000,
+                        Optional.of(Duration.ofDays(20)),
+                        List.of(
+                                Optional.of(Duration.ofMillis(100)),
+                                member.status().map(_ -> member.latency()))))
                 .toList();
         return new ClusterReading(
                 Optional.of("prod"),

@@ -6,8 +6,10 @@ import dev.quorate.output.KeyPress;
 import dev.quorate.output.StyledLine;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,9 +18,11 @@ class TopPainterTest {
 
     private final TopControls controls = new TopControls(Duration.ofSeconds(1));
 
+    private final List<String> work = new ArrayList<>();
+
     private String page(ClusterReading reading, int width, boolean unicode) {
         return new TopPainter(ZoneOffset.UTC, width, unicode)
-                .page(reading, controls).stream()
+                .page(reading, controls, work).stream()
                         .map(line -> line.text().stripTrailing())
                         .collect(Collectors.joining("\n"));
     }
@@ -32,13 +36,13 @@ class TopPainterTest {
     @Test
     void showsAClusterOnEightyColumns() {
         assertThat(page(Readings.oneSilent(), 80, true)).isEqualTo("""
-                prod  quorum 2/3  leader etcd1  term 9  leader changes 2 in 3m
+                prod  quorum 2/3 (can lose 0)  leader etcd1  term 9  leader changes 2 in 3m
                 ALARM NOSPACE etcd2  revision 123456 (312/s)  every 1s  03:00:07
 
-                NAME  ROLE        VERSION LATENCY  LAG        DB FSYNC COMMIT PEER REQ/S CERT
-                etcd1 leader      3.6.16   2.0 ms    0 ▒···  20%     -      -    -     -  20d
-                etcd2 follower    3.6.16   2.0 ms 1500 █▒▒▒  98%     -      -    -     -  20d
-                etcd3 unreachable -             -    -         -     -      -    -     -  20d
+                NAME  ROLE        VERSION LATENCY       LAG DB         FSYNC COMMIT REQ/S CERT
+                etcd1 leader      3.6.16    ▅▁ 2.0 ms     0 ▒···  20%      -      -     - 20d!
+                etcd2 follower    3.6.16    ▅▁ 2.0 ms 1500! █▒▒▒ 98%!!     -      -     - 20d!
+                etcd3 unreachable -         ▅x      -     - -              -      -     - 20d!
 
                 etcd3: no answer within 1.5 s
                 q quit  s sort  r reverse  ↑↓ Enter one member  p pause  + - interval  h help""");
@@ -122,5 +126,14 @@ class TopPainterTest {
     @Test
     void controlCharactersInNamesAreVisible() {
         assertThat(StyledLine.of("a\u001b[2Jb\n").text()).isEqualTo("a\\x1b[2Jb\\x0a");
+    }
+
+    @Test
+    void showsJobsAndLeavesRoomForTheMembers() {
+        IntStream.rangeClosed(1, 30).forEach(number -> work.add("job " + number + " long".repeat(100)));
+
+        assertThat(page(Readings.oneSilent(), 80, true))
+                .contains("job 1 long", "and 26 more", "etcd3 unreachable")
+                .hasLineCount(19);
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.remote.local;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.job.JobScope;
 import dev.quorate.remote.CommandOutput;
 import dev.quorate.remote.CommandResult;
 import dev.quorate.remote.ShellCommand;
@@ -49,7 +50,7 @@ record LocalCommand(String host, ShellCommand command) {
     /** Passes on standard output and standard error as one stream, which keeps the order they were written in. */
     int stream(CommandOutput sink) throws InterruptedException {
         try {
-            Process process = new ProcessBuilder(command.words())
+            Process process = new ProcessBuilder(JobScope.commandLine(command.words()))
                     .redirectErrorStream(true)
                     .start();
             Thread passing = Thread.ofVirtual().start(() -> pass(process, sink));
@@ -71,7 +72,7 @@ record LocalCommand(String host, ShellCommand command) {
     }
 
     private int run(File output, File errors) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command.words())
+        Process process = new ProcessBuilder(JobScope.commandLine(command.words()))
                 .redirectOutput(output)
                 .redirectError(errors)
                 .start();

@@ -1,6 +1,7 @@
 package dev.quorate.remote.ssh;
 
 import dev.quorate.failure.OperatorException;
+import dev.quorate.job.JobLocal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,9 +15,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 public final class SudoPasswords {
 
-    private final List<Given> given = new CopyOnWriteArrayList<>();
-    private final Map<String, OperatorException> refusals = new ConcurrentHashMap<>();
-    private final Set<String> givenUp = ConcurrentHashMap.newKeySet();
+    private final JobLocal<List<Given>> given = new JobLocal<>(CopyOnWriteArrayList::new);
+    private final JobLocal<Map<String, OperatorException>> refusals = new JobLocal<>(ConcurrentHashMap::new);
+    private final JobLocal<Set<String>> givenUp = new JobLocal<>(ConcurrentHashMap::newKeySet);
 
     /**
      * A password given with a command line.
@@ -38,38 +39,38 @@ public final class SudoPasswords {
 
     /** Runs {@code work}, with {@code password} for hosts whose sudo asks for one. */
     public void during(Optional<Given> password, Work work) throws Exception {
-        refusals.clear();
-        givenUp.clear();
-        password.ifPresent(given::add);
+        refusals.get().clear();
+        givenUp.get().clear();
+        password.ifPresent(given.get()::add);
         try {
             work.run();
         } finally {
-            password.ifPresent(given::remove);
+            password.ifPresent(given.get()::remove);
         }
     }
 
     void giveUp(String user) {
-        givenUp.add(user);
+        givenUp.get().add(user);
     }
 
     boolean gaveUp(String user) {
-        return givenUp.contains(user);
+        return givenUp.get().contains(user);
     }
 
     List<Given> given() {
-        return List.copyOf(given);
+        return List.copyOf(given.get());
     }
 
     /** @throws OperatorException with the earlier refusal, if sudo of {@code stop} refused before */
     void requireUntried(SshHop stop) {
-        OperatorException refusal = refusals.get(stop.toString());
+        OperatorException refusal = refusals.get().get(stop.toString());
         if (refusal != null) {
             throw new OperatorException(refusal.failure());
         }
     }
 
     OperatorException refused(SshHop stop, OperatorException refusal) {
-        refusals.put(stop.toString(), refusal);
+        refusals.get().put(stop.toString(), refusal);
         return refusal;
     }
 }

@@ -34,10 +34,17 @@ public final class Binder {
     /** @throws BindException with the invalid word */
     public ParsedLine bind(SourceText line) throws BindException {
         Optional<LegacySpellings.Rewritten> old = LegacySpellings.rewrite(line, catalog);
-        if (old.isPresent()) {
-            return bindAsSpelled(old.get().line()).withRemark(old.get().remark());
+        ParsedLine bound = old.isPresent()
+                ? bindAsSpelled(old.get().line()).withRemark(old.get().remark())
+                : bindAsSpelled(line);
+        if (line.background()
+                && (bound.command().foregroundOnly() || bound.command().changesSession())) {
+            throw new BindException(
+                    line.words().getFirst(),
+                    bound.command().words() + " cannot run in the background",
+                    "leave out the &");
         }
-        return bindAsSpelled(line);
+        return bound;
     }
 
     /** The options the program was started with, or empty if {@code line} contains more than options. */

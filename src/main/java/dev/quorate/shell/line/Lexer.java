@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * keeps the next character. {@code #} at the start of a word begins a comment. A backslash at the end of a line joins it
  * with the next. Line ends and {@code ;} end a line, and {@code <<END} gives it the text below as its input. {@code |},
  * {@code >} and {@code >>} begin a {@link LinePart}, and {@code !} before a line passes the line to the system's shell.
- * Other shell operators outside quotes, such as {@code &}, are errors; {@code *} and {@code ~} are ordinary characters.
+ * At the prompt, a last word {@code &} makes the line a job.
+ * Other shell operators outside quotes are errors; {@code *} and {@code ~} are ordinary characters.
  */
 public final class Lexer {
 
@@ -221,6 +222,13 @@ public final class Lexer {
     /** Reports only the first operator of a line, because the words after it were probably meant for the shell too. */
     private void operator() {
         String operator = ShellOperators.at(cursor);
+        if (variables == null
+                && wordStart < 0
+                && !words.isEmpty()
+                && ShellOperators.startsJob(cursor.source(), cursor.position())) {
+            words.background(symbol(operator).start());
+            return;
+        }
         if (operator.equals("<<")) {
             endWord();
             Finding here = cursor.fault("<< needs a command that reads the text", null);
@@ -249,7 +257,7 @@ public final class Lexer {
         endWord();
         words.begin(part, symbol(operator));
         if (part == LinePart.Kind.SHELL) {
-            shellText();
+            shellText(true);
         }
     }
 
@@ -262,11 +270,11 @@ public final class Lexer {
     }
 
     /** Takes the rest of the line as one word, exactly as it was typed. */
-    private void shellText() {
+    private void shellText(boolean endsAtJob) {
         while (cursor.sees(" ") || cursor.sees("\t")) {
             cursor.take();
         }
-        ShellText.End end = ShellText.endOf(cursor.source(), cursor.position());
+        ShellText.End end = ShellText.endOf(cursor.source(), cursor.position(), endsAtJob);
         end.unfinished().ifPresent(what -> unfinish(what, "this command for the shell is not complete"));
         String typed = cursor.withoutBlanksAtEnd(cursor.position(), end.position());
         if (!typed.isEmpty()) {
@@ -281,7 +289,7 @@ public final class Lexer {
             return;
         }
         words.add(symbol("!"));
-        shellText();
+        shellText(variables == null);
     }
 
     private void comparison() {
@@ -337,8 +345,7 @@ public final class Lexer {
     private void endLine() {
         endWord();
         if (!words.isEmpty()) {
-            String typed = cursor.withoutBlanksAtEnd(begin, cursor.position()).stripLeading();
-            lines.add(words.take(typed));
+            lines.add(words.take(cursor, begin));
         } else if (document != null) {
             faults.add(document);
         }

@@ -20,6 +20,7 @@ final class LineWords {
     private LinePart.@Nullable Kind kind;
     private @Nullable Word operator;
     private List<Word> current = command;
+    private int ampersand = -1;
 
     boolean isEmpty() {
         return command.isEmpty();
@@ -82,10 +83,19 @@ final class LineWords {
                 && CONDITIONAL.contains(command.getFirst().text());
     }
 
-    /** The line, which was typed as {@code text}. The next one begins. */
-    SourceText take(String text) {
+    /** Makes the line a job, because it has an {@code &} at {@code position}. */
+    void background(int position) {
+        ampersand = position;
+    }
+
+    /** The line that was typed from {@code begin} up to {@code cursor}. The next one begins. */
+    SourceText take(Cursor cursor, int begin) {
         endPart();
-        SourceText line = new SourceText(command, text, Optional.empty(), false, List.of(), parts);
+        boolean background = ampersand >= 0;
+        String text = cursor.withoutBlanksAtEnd(begin, background ? ampersand : cursor.position())
+                .stripLeading();
+        SourceText line = new SourceText(command, text, Optional.empty(), false, List.of(), parts, background);
+        ampersand = -1;
         command.clear();
         parts.clear();
         current = command;

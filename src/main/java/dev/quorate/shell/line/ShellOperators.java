@@ -2,6 +2,7 @@ package dev.quorate.shell.line;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Shell operators outside quotes, which a line must not take for data: {@code del KEY >/dev/null} would delete the range up
@@ -14,7 +15,14 @@ final class ShellOperators {
             "&>>", "<<<", "&&", "&>", "||", "|&", ">>", ">&", ">|", "<<", "<>", "<&", "<(", ">(", "$(", ">", "<", "|",
             "&", "(", ")", "`");
 
+    private static final Pattern LAST_AMPERSAND = Pattern.compile("&[ \\t\\r]*+(?:[\\n;#]|\\z)");
+
     private ShellOperators() {}
+
+    /** Whether there is an {@code &} at {@code position} after which the line ends. */
+    static boolean startsJob(String source, int position) {
+        return LAST_AMPERSAND.matcher(source).region(position, source.length()).lookingAt();
+    }
 
     /** The operator at {@code cursor}, or an empty string. Includes the file descriptor that it duplicates: {@code >&1}. */
     static String at(Cursor cursor) {
@@ -69,6 +77,9 @@ final class ShellOperators {
     }
 
     static String hint(String operator) {
+        if (operator.equals("&")) {
+            return "it starts a job only at the prompt, as the last word of a line; as data, quote it: '&'";
+        }
         if (operator.equals("&&")) {
             return "write ; instead: the first line that fails ends the rest; as data, quote it: '&&'";
         }

@@ -54,15 +54,23 @@ final class ShellText {
         this.position = position;
     }
 
-    /** The end of the text that begins at {@code position}. */
-    static End endOf(String source, int position) {
-        return new ShellText(source, position).end();
+    /**
+     * The end of the text that begins at {@code position}.
+     *
+     * @param endsAtJob whether a last {@code &} belongs to the whole line instead of the text
+     */
+    static End endOf(String source, int position, boolean endsAtJob) {
+        return new ShellText(source, position).end(endsAtJob);
     }
 
-    private End end() {
+    private boolean startsJob() {
+        return "&|<>".indexOf(source.charAt(position - 1)) < 0 && ShellOperators.startsJob(source, position);
+    }
+
+    private End end(boolean endsAtJob) {
         while (position < source.length()) {
             char character = source.charAt(position);
-            if (character == ';' || character == '\n') {
+            if (character == ';' || character == '\n' || endsAtJob && startsJob()) {
                 if (parentheses + blocks + documents.size() == 0) {
                     return new End(position, Optional.empty());
                 }

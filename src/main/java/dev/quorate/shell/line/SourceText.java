@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param inputReshaped whether the value of a variable in {@code input} would change its meaning if it is parsed
  * @param openInput the variables of {@code input} whose values are not known yet
  * @param parts the pipes and redirections behind its command
+ * @param background whether it ends with {@code &}, which is not part of {@code text}
  */
 public record SourceText(
         List<Word> words,
@@ -22,7 +23,8 @@ public record SourceText(
         Optional<String> input,
         boolean inputReshaped,
         List<OpenVariable> openInput,
-        List<LinePart> parts) {
+        List<LinePart> parts,
+        boolean background) {
 
     public static final SourceText NONE = new SourceText(List.of(), "");
 
@@ -33,16 +35,16 @@ public record SourceText(
     }
 
     SourceText(List<Word> words, String text) {
-        this(words, text, Optional.empty(), false, List.of(), List.of());
+        this(words, text, Optional.empty(), false, List.of(), List.of(), false);
     }
 
     SourceText withInput(String given, boolean reshaped, List<OpenVariable> open) {
-        return new SourceText(words, text, Optional.of(given), reshaped, open, parts);
+        return new SourceText(words, text, Optional.of(given), reshaped, open, parts, background);
     }
 
     /** The same, with other words. */
     public SourceText saying(List<Word> others) {
-        return new SourceText(others, text, input, inputReshaped, openInput, parts);
+        return new SourceText(others, text, input, inputReshaped, openInput, parts, background);
     }
 
     /** The variables whose values are not known yet, in its words, its input and its parts. */
@@ -60,7 +62,8 @@ public record SourceText(
                 input.map(given -> OpenVariable.fill(given, openInput, values)),
                 inputReshaped || OpenVariable.reshape(openInput, values),
                 List.of(),
-                parts.stream().map(part -> part.filled(values)).toList());
+                parts.stream().map(part -> part.filled(values)).toList(),
+                background);
     }
 
     /** The same, with {@code values} for some of its variables, to be checked before the others are known. */
@@ -71,7 +74,8 @@ public record SourceText(
                 input.map(given -> OpenVariable.assume(given, openInput, values)),
                 inputReshaped || OpenVariable.reshape(openInput, values),
                 OpenVariable.without(openInput, values),
-                parts.stream().map(part -> part.assuming(values)).toList());
+                parts.stream().map(part -> part.assuming(values)).toList(),
+                background);
     }
 
     /** The line made from the arguments of a process, which are taken literally. */

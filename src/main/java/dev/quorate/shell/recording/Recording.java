@@ -78,7 +78,7 @@ public final class Recording {
     }
 
     /**
-     * Runs {@code line} and adds it to the recording, if there is one. A line that failed is added as a comment.
+     * Runs {@code line} and adds it to the recording, if there is one. A job or a line that failed is added as a comment.
      *
      * @param error receives the reason if the recording cannot go on
      */
@@ -114,10 +114,13 @@ public final class Recording {
         secrets += recorded.secrets().size();
         StringBuilder text = new StringBuilder();
         recorded.secrets().forEach(name -> text.append("# Needs a secret in the environment: export " + name + "\n"));
-        if (outcome.succeeded()) {
+        if (outcome.succeeded() && !line.background()) {
             text.append(recorded.text()).append('\n');
         } else {
-            text.append("# Failed with status " + outcome.status() + ":\n");
+            text.append(
+                    outcome.succeeded()
+                            ? "# Started in the background:\n"
+                            : "# Failed with status " + outcome.status() + ":\n");
             recorded.text().lines().forEach(each -> text.append("#   " + each + "\n"));
         }
         return text.toString();

@@ -1,7 +1,9 @@
 package dev.quorate.shell.run;
 
+import dev.quorate.job.JobLocal;
 import dev.quorate.session.PasswordPrompt;
 import dev.quorate.time.WorkingClock;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Asks the operator through the streams the program was started with, or through the terminal once the console has one. For
@@ -11,25 +13,30 @@ import dev.quorate.time.WorkingClock;
 public final class ActiveQuestions implements Questions, PasswordPrompt {
 
     private final WorkingClock clock;
-    private volatile Questions present;
+    private final JobLocal<AtomicReference<Questions>> present;
 
     public ActiveQuestions(Questions first, WorkingClock clock) {
         this.clock = clock;
-        present = first;
+        present = new JobLocal<>(() -> new AtomicReference<>(first));
     }
 
+    /** Lets {@code next} ask from now on. If a job calls this, it applies to that job only. */
     public void become(Questions next) {
-        present = next;
+        present.get().set(next);
+    }
+
+    private Questions present() {
+        return present.get().get();
     }
 
     @Override
     public boolean person() {
-        return present.person();
+        return present().person();
     }
 
     @Override
     public String readLine(String prompt) {
-        return clock.during(() -> present.readLine(prompt));
+        return clock.during(() -> present().readLine(prompt));
     }
 
     @Override
@@ -39,11 +46,11 @@ public final class ActiveQuestions implements Questions, PasswordPrompt {
 
     @Override
     public Unseen unseen() {
-        return present.unseen();
+        return present().unseen();
     }
 
     @Override
     public char[] readSecret(String prompt) {
-        return clock.during(() -> present.readSecret(prompt));
+        return clock.during(() -> present().readSecret(prompt));
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.output.Pager;
 import dev.quorate.output.PagerClosedException;
+import dev.quorate.output.RowCounter;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -27,13 +28,11 @@ public record LessPager(int columns, int rows) implements Pager {
     /** Quits if all fits, passes colours on, leaves the text on the screen, and ends with Ctrl-C. */
     private static final String COMMAND = "exec less -FRXK";
 
-    private static final int ESCAPE = 0x1b;
-
     /** A pager for a terminal of this size; empty if {@code less} is not on the {@code PATH} of {@code environment}. */
     public static Optional<Pager> of(Map<String, String> environment, int columns, int rows) {
         boolean installed = Arrays.stream(environment.getOrDefault("PATH", "").split(File.pathSeparator))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "less")));
-        return installed && rows > 2 && columns > 0 ? Optional.of(new LessPager(columns, rows)) : Optional.empty();
+        return installed ? Optional.of(new LessPager(columns, rows)) : Optional.empty();
     }
 
     @Override
@@ -47,9 +46,7 @@ public record LessPager(int columns, int rows) implements Pager {
         private final ByteArrayOutputStream held = new ByteArrayOutputStream();
         private @Nullable SystemShell less;
         private @Nullable ShellPipe pipe;
-        private int row;
-        private int column;
-        private boolean colour;
+        private final RowCounter cursor = new RowCounter(columns);
 
         Page(OutputStream terminal) {
             this.terminal = terminal;
@@ -68,12 +65,12 @@ public record LessPager(int columns, int rows) implements Pager {
             }
             held.write(bytes, offset, length);
             for (int index = offset; index < offset + length; index++) {
-                advance(bytes[index]);
+                cursor.advance(bytes[index]);
             }
-            if (row >= rows) {
+            if (cursor.row() >= rows) {
                 SystemShell started = SystemShell.start(COMMAND, Redirect.PIPE, terminal, true);
                 less = started;
-                pipe = new ShellPipe(started.input(), true);
+                pipe = new ShellPipe(started::input, true);
                 pass(held.toByteArray(), 0, held.size());
             }
         }
@@ -85,19 +82,6 @@ public record LessPager(int columns, int rows) implements Pager {
                 }
             } catch (BrokenPipeException e) {
                 throw new PagerClosedException();
-            }
-        }
-
-        /** Moves the cursor as the terminal will. Bytes within a character and colours take no column. */
-        private void advance(byte next) {
-            if (colour || next == ESCAPE) {
-                colour = next != 'm';
-            } else if (next == '\n') {
-                row++;
-                column = 0;
-            } else if ((next & 0xc0) != 0x80 && ++column > columns) {
-                row++;
-                column = 1;
             }
         }
 

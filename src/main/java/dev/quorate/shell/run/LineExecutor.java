@@ -1,5 +1,6 @@
 package dev.quorate.shell.run;
 
+import dev.quorate.command.CommandSpec;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
@@ -42,11 +43,15 @@ public final class LineExecutor {
 
     /** Whether {@code line} is a complete and valid command. */
     public boolean understands(SourceText line) {
+        return command(line).isPresent();
+    }
+
+    /** The command that {@code line} runs; empty if the line is not valid. */
+    public Optional<CommandSpec> command(SourceText line) {
         try {
-            binder.bind(line);
-            return true;
+            return Optional.of(binder.bind(line).command());
         } catch (BindException e) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -6,12 +6,14 @@ import dev.quorate.command.Effect;
 import dev.quorate.command.EndOfInputException;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
+import dev.quorate.command.TerminalMode;
 import dev.quorate.command.Values;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.output.LiveScreen;
 import dev.quorate.output.OutputFormat;
 import dev.quorate.output.RawText;
+import dev.quorate.output.Surface;
 import dev.quorate.output.View;
 import dev.quorate.output.ViewWriter;
 import dev.quorate.output.filter.FilteredView;
@@ -22,6 +24,7 @@ import dev.quorate.shell.line.ParsedLine;
 import dev.quorate.shell.line.PositionalWords;
 import dev.quorate.shell.line.Word;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
@@ -30,6 +33,8 @@ import java.util.stream.Collectors;
 
 /** A bound line with its streams and its session. */
 public final class LineInvocation implements Invocation, PositionalWords {
+
+    private static final int PREVIEW_COLUMNS = 80;
 
     private final ParsedLine line;
     private final ProtectionGuard guard;
@@ -43,7 +48,11 @@ public final class LineInvocation implements Invocation, PositionalWords {
         this.guard = guard;
         this.options = guard.session().options();
         this.streams = streams;
-        this.views = new ViewWriter(streams.out(), streams.surface(), options.compat(), options.hex());
+        this.views = new ViewWriter(
+                streams.out(),
+                options.expand() ? streams.surface().expanding() : streams.surface(),
+                options.compat(),
+                options.hex());
     }
 
     /** The columns of the last table that was printed without filters; empty if there was none. */
@@ -139,6 +148,17 @@ public final class LineInvocation implements Invocation, PositionalWords {
     }
 
     @Override
+    public void preview(View view) {
+        if (streams.surface().terminal() || !interactive()) {
+            print(view);
+            return;
+        }
+        var text = new ByteArrayOutputStream();
+        new ViewWriter(text, Surface.terminal(PREVIEW_COLUMNS)).write(view, OutputFormat.AUTO);
+        RawText.of(text.toByteArray()).lines().forEach(this::note);
+    }
+
+    @Override
     public OutputFormat format() {
         boolean table = streams.surface().terminal();
         return options.format() == OutputFormat.AUTO && !table ? OutputFormat.SIMPLE : options.format();
@@ -151,12 +171,18 @@ public final class LineInvocation implements Invocation, PositionalWords {
 
     @Override
     public Optional<LiveScreen> openScreen() {
-        return streams.screens().get();
+        return streams.terminal().openScreen();
+    }
+
+    @Override
+    public TerminalMode lendTerminal() {
+        return streams.terminal().lend();
     }
 
     @Override
     public OutputStream output() {
         refuseFilters();
+        streams.terminal().share();
         return streams.out();
     }
 

@@ -35,11 +35,12 @@ public final class ShellEscape implements CommandGroup {
             return;
         }
         Streams streams = LineInvocation.streams(line);
-        try (SystemShell shell = SystemShell.start(
-                line.get(TEXT),
-                Redirect.INHERIT,
-                streams.out(),
-                streams.surface().terminal())) {
+        try (var _ = line.lendTerminal();
+                SystemShell shell = SystemShell.start(
+                        line.get(TEXT),
+                        Redirect.INHERIT,
+                        streams.out(),
+                        streams.surface().terminal())) {
             shell.await();
         }
     }

@@ -1,13 +1,16 @@
 package dev.quorate.shell.run;
 
+import dev.quorate.concurrent.Lazy;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.output.Surface;
 import java.lang.ProcessBuilder.Redirect;
+import java.util.function.Supplier;
 
 /**
  * Passes the output of a line to a command of the system's shell. That command may end before it has read everything, as
- * {@code head} does. A line that only reads ends then too, and one that changes something is completed.
+ * {@code head} does. A line that only reads ends then too, and one that changes something is completed. If there is an
+ * operator to ask, the command starts with the first output, so that a pager does not read the answers to questions.
  *
  * @param text the command exactly as it was typed
  */
@@ -28,15 +31,17 @@ record ShellOutput(String text, Streams streams, Importance importance) implemen
         if (importance == Importance.COMPLETED) {
             ShellSyntax.check(text);
         }
-        try (SystemShell shell = SystemShell.start(
-                        text, Redirect.PIPE, streams.out(), streams.surface().terminal());
-                ShellPipe pipe = new ShellPipe(shell.input(), importance != Importance.COMPLETED)) {
-            Reader reader = new Reader();
-            if (importance == Importance.ENDS_WITH_READER) {
-                shell.onEnd(reader::ended);
+        Reader reader = new Reader();
+        Supplier<SystemShell> prepared = SystemShell.prepare(
+                text, Redirect.PIPE, streams.out(), streams.surface().terminal());
+        Lazy<SystemShell> shell = new Lazy<>(() -> start(prepared, reader));
+        try (ShellPipe pipe = new ShellPipe(() -> shell.get().input(), importance != Importance.COMPLETED)) {
+            if (!streams.questions().person()) {
+                pipe.open();
             }
             try {
-                source.run(streams.writing(pipe, Surface.PIPE));
+                source.run(streams.writing(pipe, Surface.PIPE)
+                        .asking(new PipeQuestions(streams.questions(), streams.terminal())));
                 reader.leave();
                 pipe.end();
             } catch (Exception e) {
@@ -44,17 +49,34 @@ record ShellOutput(String text, Streams streams, Importance importance) implemen
                     fail(e, shell, pipe);
                 }
             }
+            await(shell.get());
+        } finally {
+            shell.ifMade(SystemShell::close);
+        }
+    }
+
+    private SystemShell start(Supplier<SystemShell> prepared, Reader reader) {
+        streams.terminal().share();
+        SystemShell shell = prepared.get();
+        if (importance == Importance.ENDS_WITH_READER) {
+            shell.onEnd(reader::ended);
+        }
+        return shell;
+    }
+
+    private void await(SystemShell shell) throws InterruptedException {
+        try (var _ = streams.terminal().lend()) {
             shell.await();
         }
     }
 
-    private static void fail(Exception e, SystemShell shell, ShellPipe pipe) throws Exception {
+    private void fail(Exception e, Lazy<SystemShell> shell, ShellPipe pipe) throws Exception {
         if (e instanceof BrokenPipeException) {
             return;
         }
-        if (!isInterruption(e)) {
+        if (!isInterruption(e) && shell.isMade()) {
             pipe.end();
-            awaitAfter(shell);
+            awaitAfter(shell.get());
         }
         throw e;
     }
@@ -65,9 +87,9 @@ record ShellOutput(String text, Streams streams, Importance importance) implemen
     }
 
     /** Lets the reader end. The line has failed already, and its own failure is the one to report. */
-    private static void awaitAfter(SystemShell shell) throws InterruptedException {
+    private void awaitAfter(SystemShell shell) throws InterruptedException {
         try {
-            shell.await();
+            await(shell);
         } catch (OperatorException _) {
             return;
         }

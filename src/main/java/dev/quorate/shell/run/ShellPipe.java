@@ -1,5 +1,6 @@
 package dev.quorate.shell.run;
 
+import dev.quorate.concurrent.Lazy;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.function.Supplier;
 
 /**
  * The standard input of a command of the system's shell. It is written on another thread, because Ctrl-C cannot interrupt a
@@ -20,11 +22,23 @@ final class ShellPipe extends OutputStream {
     private final BlockingQueue<byte[]> pieces = new ArrayBlockingQueue<>(16);
     private volatile boolean endsWithReader;
     private volatile boolean gone;
+    private final Lazy<Thread> writer;
 
-    /** @param endsWithReader whether writing fails once the command has ended, instead of being ignored */
-    ShellPipe(OutputStream shell, boolean endsWithReader) {
+    /**
+     * @param shell called once, at the first write or at the end
+     * @param endsWithReader whether writing fails once the command has ended, instead of being ignored
+     */
+    ShellPipe(Supplier<OutputStream> shell, boolean endsWithReader) {
         this.endsWithReader = endsWithReader;
-        Thread.ofVirtual().name("pipe").start(() -> pass(shell));
+        this.writer = new Lazy<>(() -> {
+            OutputStream input = shell.get();
+            return Thread.ofVirtual().name("pipe").start(() -> pass(input));
+        });
+    }
+
+    /** Opens it before anything is written. */
+    void open() {
+        var _ = writer.get();
     }
 
     private void pass(OutputStream shell) {
@@ -71,6 +85,7 @@ final class ShellPipe extends OutputStream {
     }
 
     private void put(byte[] piece) {
+        open();
         try {
             pieces.put(piece);
         } catch (InterruptedException e) {

@@ -1,12 +1,10 @@
 package dev.quorate.shell.run;
 
-import dev.quorate.output.LiveScreen;
 import dev.quorate.output.Surface;
 import dev.quorate.output.VisibleOutput;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Where a line reads and writes.
@@ -16,28 +14,23 @@ import java.util.function.Supplier;
  * @param error standard error
  * @param surface what {@code out} leads to
  * @param questions asks the operator
- * @param screens opens the operator's screen for a live view; returns empty without a terminal that can show one
+ * @param terminal the operator's terminal, if {@code out} leads to it
  */
 public record Streams(
-        InputStream in,
-        OutputStream out,
-        Talk error,
-        Surface surface,
-        Questions questions,
-        Supplier<Optional<LiveScreen>> screens) {
+        InputStream in, OutputStream out, Talk error, Surface surface, Questions questions, OperatorTerminal terminal) {
 
     /** Streams without a screen for live views. */
     public Streams(InputStream in, OutputStream out, Talk error, Surface surface, Questions questions) {
-        this(in, out, error, surface, questions, Optional::empty);
+        this(in, out, error, surface, questions, OperatorTerminal.NONE);
     }
 
     /** The same streams, but {@code others} ask the operator. */
     public Streams asking(Questions others) {
-        return new Streams(in, out, error, surface, others, screens);
+        return new Streams(in, out, error, surface, others, terminal);
     }
 
     /** The same streams, with a screen for live views. */
-    public Streams showing(Supplier<Optional<LiveScreen>> others) {
+    public Streams showing(OperatorTerminal others) {
         return new Streams(in, out, error, surface, questions, others);
     }
 
@@ -48,8 +41,8 @@ public record Streams(
 
     /** The same streams, but long results are not shown page by page. */
     Streams withoutPager() {
-        return out instanceof VisibleOutput terminal
-                ? new Streams(in, terminal.with(Optional.empty()), error, surface, questions, screens)
+        return out instanceof VisibleOutput visible
+                ? new Streams(in, visible.with(Optional.empty()), error, surface, questions, terminal)
                 : this;
     }
 

@@ -3,13 +3,16 @@ package dev.quorate.shell.run;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.job.JobScope;
 import dev.quorate.output.RawText;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,9 @@ final class SystemShell implements AutoCloseable {
 
     private static final int INTERRUPTED = 130;
     private static final long GRACE_MILLISECONDS = 300;
+
+    /** A shell runs a trap only after its present program has ended, so an editor or a pager can ignore Ctrl-C. */
+    private static final String CTRL_C = "trap 'exit " + INTERRUPTED + "' INT; ";
 
     private final Process process;
     private final Thread output;
@@ -38,17 +44,30 @@ final class SystemShell implements AutoCloseable {
      * @throws OperatorException if {@code text} is not valid there, or there is no shell
      */
     static SystemShell start(String text, Redirect input, OutputStream out, boolean terminal) {
+        return prepare(text, input, out, terminal).get();
+    }
+
+    /** Like {@link #start}, but the command starts when the result is called. A job never has the terminal. */
+    static Supplier<SystemShell> prepare(String text, Redirect input, OutputStream out, boolean terminal) {
         if (!RawText.isUnicode(text)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "a command for the shell holds bytes that are not UTF-8");
         }
+        boolean job = JobScope.isActive();
+        boolean atTerminal = terminal && !job;
+        ProcessBuilder shell = new ProcessBuilder(
+                        JobScope.commandLine(List.of("sh", "-c", atTerminal ? CTRL_C + text : text)))
+                .redirectInput(job && input.equals(Redirect.INHERIT) ? Redirect.from(new File("/dev/null")) : input)
+                .redirectOutput(atTerminal ? Redirect.INHERIT : Redirect.PIPE)
+                .redirectError(Redirect.INHERIT)
+                .redirectErrorStream(job);
+        ScriptEnvironment.addTo(shell.environment(), text);
+        return () -> launch(shell, out);
+    }
+
+    private static SystemShell launch(ProcessBuilder shell, OutputStream out) {
         try {
             out.flush();
-            ProcessBuilder shell = new ProcessBuilder(List.of("sh", "-c", text))
-                    .redirectInput(input)
-                    .redirectOutput(terminal ? Redirect.INHERIT : Redirect.PIPE)
-                    .redirectError(Redirect.INHERIT);
-            ScriptEnvironment.addTo(shell.environment(), text);
             return new SystemShell(shell.start(), out);
         } catch (IOException e) {
             throw new OperatorException(

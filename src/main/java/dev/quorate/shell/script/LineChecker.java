@@ -1,6 +1,7 @@
 package dev.quorate.shell.script;
 
 import dev.quorate.failure.OperatorException;
+import dev.quorate.job.JobScope;
 import dev.quorate.shell.line.BindException;
 import dev.quorate.shell.line.Binder;
 import dev.quorate.shell.line.OpenValueException;
@@ -38,6 +39,12 @@ public final class LineChecker {
      */
     ParsedLine check(SourceText line) throws BindException {
         ParsedLine bound = binder.bind(line);
+        if (bound.command().foregroundOnly() && JobScope.isActive()) {
+            throw new BindException(
+                    line.words().getFirst(),
+                    bound.command().words() + " cannot run in the background",
+                    "run the script without &");
+        }
         for (Word command : line.forShell()) {
             checkForShell(command);
         }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jline.reader.Expander;
 import org.jline.reader.History;
 import org.jline.reader.LineReader;
@@ -92,6 +93,7 @@ final class ConsoleReader extends LineReaderImpl {
     private void behave() {
         setOpt(LineReader.Option.DISABLE_EVENT_EXPANSION);
         setOpt(LineReader.Option.AUTO_FRESH_LINE);
+        setOpt(LineReader.Option.CASE_INSENSITIVE_SEARCH);
         unsetOpt(LineReader.Option.HISTORY_INCREMENTAL);
         unsetOpt(LineReader.Option.COMPLETE_MATCHER_TYPO);
         setVariable(LineReader.HISTORY_SIZE, 6000);
@@ -143,6 +145,20 @@ final class ConsoleReader extends LineReaderImpl {
         try {
             if (reading && !newPrompt.equals(prompt)) {
                 redisplay();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Writes {@code lines} above the line that is being typed. They are not requested if there is no such line. */
+    void writeAbove(Supplier<List<String>> lines) {
+        if (!locked()) {
+            return;
+        }
+        try {
+            if (reading) {
+                lines.get().forEach(line -> printAbove(Visible.text(line)));
             }
         } finally {
             lock.unlock();

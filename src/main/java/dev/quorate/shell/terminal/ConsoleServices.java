@@ -2,8 +2,10 @@ package dev.quorate.shell.terminal;
 
 import dev.quorate.session.Protection;
 import dev.quorate.session.Sessions;
+import dev.quorate.shell.jobs.Jobs;
 import dev.quorate.shell.recording.Recording;
 import dev.quorate.shell.run.ActiveQuestions;
+import java.time.Clock;
 import java.util.Map;
 
 /**
@@ -14,6 +16,8 @@ import java.util.Map;
  * @param protection knows whether its context is protected, for the prompt
  * @param questions are asked at the terminal while the console runs
  * @param recording keeps the lines of the console, if the operator asked for it
+ * @param jobs the lines that run in the background
+ * @param clock for the days that the client certificate has left
  * @param environment variables of the process, for {@code TERM} and {@code NO_COLOR}
  */
 public record ConsoleServices(
@@ -22,6 +26,8 @@ public record ConsoleServices(
         Protection protection,
         ActiveQuestions questions,
         Recording recording,
+        Jobs jobs,
+        Clock clock,
         Map<String, String> environment) {
 
     public ConsoleServices {

@@ -43,7 +43,7 @@ final class Editor {
         terminal.puts(Capability.keypad_local);
         terminal.flush();
         terminal.setAttributes(usual);
-        try {
+        try (var _ = Terminals.ignoringCtrlC()) {
             return program.edit(file);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

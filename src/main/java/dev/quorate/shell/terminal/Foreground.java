@@ -80,7 +80,7 @@ final class Foreground {
 
     private Outcome await(Thread thread) throws InterruptedException {
         while (true) {
-            Event event = interruptions == 1 ? events.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS) : events.take();
+            Event event = interruptions == 1 ? events.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS) : next();
             if (event == null) {
                 sayHowToLeave();
                 event = events.take();
@@ -92,6 +92,18 @@ final class Foreground {
                 return leftBehind();
             }
             thread.interrupt();
+        }
+    }
+
+    /** Waits for the next event, and shows the elapsed time meanwhile. */
+    private Event next() throws InterruptedException {
+        while (true) {
+            Event event = events.poll(1, TimeUnit.SECONDS);
+            if (event != null) {
+                streams.waiting().end();
+                return event;
+            }
+            streams.waiting().show(Duration.ofNanos(System.nanoTime() - begin));
         }
     }
 

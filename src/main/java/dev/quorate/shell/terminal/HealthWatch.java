@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the cluster in the background, every second and after every line, and runs {@code told} after each check. */
@@ -20,6 +21,7 @@ final class HealthWatch implements AutoCloseable {
     private final Sessions sessions;
     private final HealthLook look;
     private final Runnable told;
+    private final BooleanSupplier paused;
     private final Semaphore wanted = new Semaphore(0);
     private volatile @Nullable Seen seen;
     private volatile @Nullable Thread watcher;
@@ -27,7 +29,9 @@ final class HealthWatch implements AutoCloseable {
     /** The result of a check, and the cluster it belongs to. */
     private record Seen(EtcdSettings cluster, SeenHealth health) {}
 
-    HealthWatch(Sessions sessions, HealthLook look, Runnable told) {
+    /** @param paused whether a live view hides the prompt, so that no checks are needed */
+    HealthWatch(Sessions sessions, HealthLook look, Runnable told, BooleanSupplier paused) {
+        this.paused = paused;
         this.sessions = sessions;
         this.look = look;
         this.told = told;
@@ -73,6 +77,10 @@ final class HealthWatch implements AutoCloseable {
     }
 
     private void lookOnce() throws InterruptedException {
+        if (paused.getAsBoolean()) {
+            seen = null;
+            return;
+        }
         EtcdSettings cluster = sessions.standing().etcd();
         try {
             Optional<SeenHealth> health = look.look();

@@ -1,18 +1,28 @@
 package dev.quorate.shell.terminal;
 
 import dev.quorate.shell.completion.LineHints;
+import dev.quorate.shell.line.Lexer;
+import dev.quorate.shell.line.SourceText;
 import dev.quorate.shell.line.Word;
-import java.util.Optional;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jline.reader.Highlighter;
 import org.jline.reader.LineReader;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
-/** Shows the first unknown word of a line in red while the line is typed. */
+/** Colours the flags, quoted words and operators of a line while it is typed, and underlines its first unknown word. */
 final class LineHighlighter implements Highlighter {
 
-    private static final AttributedStyle WRONG = AttributedStyle.DEFAULT.foreground(AttributedStyle.RED);
+    private static final AttributedStyle WRONG =
+            AttributedStyle.DEFAULT.foreground(AttributedStyle.RED).underline();
+    private static final AttributedStyle FLAG = AttributedStyle.DEFAULT.foreground(AttributedStyle.CYAN);
+    private static final AttributedStyle QUOTED = AttributedStyle.DEFAULT.foreground(AttributedStyle.GREEN);
+
+    /** A longer text, such as a paste, is not read again at every key. */
+    private static final int LONGEST = 2000;
 
     private final LineHints hints;
     private final Fence fence;
@@ -30,16 +40,25 @@ final class LineHighlighter implements Highlighter {
     }
 
     private AttributedString highlighted(String buffer) {
-        Optional<Word> wrong = look.colour() ? hints.unknown(buffer) : Optional.empty();
-        if (wrong.isEmpty()) {
-            return new AttributedString(buffer);
+        Map<Word, AttributedStyle> styles = new TreeMap<>(Comparator.comparingInt(Word::start));
+        if (look.colour() && buffer.length() <= LONGEST) {
+            for (SourceText line : Lexer.lex(buffer).lines()) {
+                line.words().forEach(word -> styles.put(word, style(word)));
+                line.parts().forEach(part -> styles.put(part.operator(), AttributedStyle.BOLD));
+            }
         }
-        int start = wrong.get().start();
-        int end = Math.min(wrong.get().end(), buffer.length());
-        return new AttributedStringBuilder()
-                .append(buffer, 0, start)
-                .styled(WRONG, buffer.substring(start, end))
-                .append(buffer, end, buffer.length())
-                .toAttributedString();
+        hints.unknown(buffer)
+                .ifPresent(word -> styles.put(word, look.colour() ? WRONG : AttributedStyle.DEFAULT.underline()));
+        AttributedStringBuilder shown = new AttributedStringBuilder();
+        styles.forEach((word, style) -> shown.append(buffer, shown.length(), word.start())
+                .styled(style, buffer.substring(word.start(), Math.min(word.end(), buffer.length()))));
+        return shown.append(buffer, shown.length(), buffer.length()).toAttributedString();
+    }
+
+    private static AttributedStyle style(Word word) {
+        if (word.quoted()) {
+            return QUOTED;
+        }
+        return word.text().startsWith("-") ? FLAG : AttributedStyle.DEFAULT;
     }
 }

@@ -1,40 +1,103 @@
 package dev.quorate.shell.terminal;
 
+import dev.quorate.command.TerminalMode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.output.Folding;
 import dev.quorate.output.LiveScreen;
+import dev.quorate.output.Pager;
 import dev.quorate.output.Surface;
 import dev.quorate.output.VisibleOutput;
 import dev.quorate.shell.run.LessPager;
+import dev.quorate.shell.run.OperatorTerminal;
 import dev.quorate.shell.run.Questions;
 import dev.quorate.shell.run.Streams;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
 import java.util.Optional;
+import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
+import org.jline.utils.InfoCmp.Capability;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The streams of one line at the terminal. The output of an abandoned line is discarded, so that it does not appear among
  * the lines typed after it.
  */
-final class LineStreams {
+final class LineStreams implements OperatorTerminal {
 
     private final Terminal terminal;
     private final TerminalStyle look;
     private final OutputStream output;
+    private final WaitNotice waiting;
     private volatile boolean interrupted;
     private volatile boolean cutOff;
+    private volatile Runnable ctrlZ = () -> {};
     private volatile @Nullable LiveScreen screen;
 
     /** @param environment says where {@code less} is */
     LineStreams(Terminal terminal, TerminalStyle look, Map<String, String> environment) {
         this.terminal = terminal;
         this.look = look;
-        this.output = new VisibleOutput(new Output(), () -> interrupted, look.colour())
-                .with(LessPager.of(environment, terminal.getColumns(), terminal.getRows()));
+        this.waiting = new WaitNotice(terminal);
+        this.output =
+                new VisibleOutput(new Output(), () -> interrupted, look.colour()).with(pager(terminal, environment));
+    }
+
+    private static Optional<Pager> pager(Terminal terminal, Map<String, String> environment) {
+        if (PlainReader.suits(terminal) || terminal.getRows() <= 2 || terminal.getColumns() <= 0) {
+            return Optional.empty();
+        }
+        return LessPager.of(environment, terminal.getColumns(), terminal.getRows())
+                .or(() -> Optional.of(new BuiltInPager(terminal)));
+    }
+
+    WaitNotice waiting() {
+        return waiting;
+    }
+
+    /** Whether the line has opened a live view. */
+    boolean hasScreen() {
+        return screen != null;
+    }
+
+    @Override
+    public void share() {
+        waiting.end();
+    }
+
+    @Override
+    public TerminalMode lend() {
+        share();
+        return Terminals.ignoringCtrlC();
+    }
+
+    @Override
+    public boolean keyboardTaken() {
+        return !PlainReader.suits(terminal) && !terminal.getAttributes().getLocalFlag(Attributes.LocalFlag.ICANON);
+    }
+
+    @Override
+    public TerminalMode onCtrlZ(Runnable action) {
+        ClosableAction untilClosed = new ClosableAction(action);
+        ctrlZ = untilClosed;
+        TerminalMode signal = Terminals.handling(Terminal.Signal.TSTP, untilClosed);
+        return () -> {
+            untilClosed.close();
+            signal.close();
+        };
+    }
+
+    /** Called for Ctrl-Z at a question, where it is a key and not a signal. */
+    void ctrlZTyped() {
+        ctrlZ.run();
+    }
+
+    @Override
+    public void clear() {
+        terminal.puts(Capability.clear_screen);
+        terminal.flush();
     }
 
     /** @param asking asks the operator on behalf of commands; their standard input comes from {@code questions} */
@@ -45,10 +108,12 @@ final class LineStreams {
                 this::talk,
                 Surface.terminal(width()),
                 asking,
-                this::openScreen);
+                this);
     }
 
-    private synchronized Optional<LiveScreen> openScreen() {
+    @Override
+    public synchronized Optional<LiveScreen> openScreen() {
+        waiting.end();
         if (cutOff) {
             throw new OperatorException(Failure.INTERRUPTION);
         }
@@ -64,6 +129,7 @@ final class LineStreams {
     /** Stops the output of data. Messages are still shown. */
     void interrupt() {
         interrupted = true;
+        waiting.end();
     }
 
     /** Discards further output, and closes the live view if the line shows one. */
@@ -76,6 +142,7 @@ final class LineStreams {
     }
 
     private void talk(String text) {
+        waiting.end();
         if (!cutOff) {
             text.lines()
                     .flatMap(line -> Folding.fold(line, width()).stream())
@@ -92,6 +159,7 @@ final class LineStreams {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             if (!cutOff) {
+                waiting.end();
                 terminal.output().write(bytes, offset, length);
             }
         }
@@ -99,6 +167,7 @@ final class LineStreams {
         @Override
         public void flush() throws IOException {
             if (!cutOff) {
+                waiting.end();
                 terminal.output().flush();
             }
         }

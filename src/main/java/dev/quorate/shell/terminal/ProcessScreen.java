@@ -1,22 +1,28 @@
 package dev.quorate.shell.terminal;
 
+import dev.quorate.command.TerminalMode;
 import dev.quorate.output.KeyPress;
 import dev.quorate.output.LiveScreen;
 import dev.quorate.output.StyledLine;
+import dev.quorate.shell.run.OperatorTerminal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jline.terminal.Terminal;
 import org.jline.utils.Signals;
 
 /** The screen of a process that runs one line or a script at a terminal. The terminal is opened only for a live view. */
-public record ProcessScreen(Map<String, String> environment) implements Supplier<Optional<LiveScreen>> {
+public record ProcessScreen(Map<String, String> environment) implements OperatorTerminal {
 
     @Override
-    public Optional<LiveScreen> get() {
+    public TerminalMode lend() {
+        return Terminals.ignoringCtrlC();
+    }
+
+    @Override
+    public Optional<LiveScreen> openScreen() {
         Terminal terminal = Terminals.openQuietly(environment);
         Optional<LiveScreen> screen = TerminalScreen.open(terminal, TerminalStyle.of(terminal, environment));
         if (screen.isEmpty()) {

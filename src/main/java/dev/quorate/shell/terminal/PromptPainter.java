@@ -6,6 +6,7 @@ import dev.quorate.health.SeenHealth;
 import dev.quorate.output.Visible;
 import dev.quorate.session.Protection.State;
 import dev.quorate.session.Session;
+import dev.quorate.shell.jobs.JobStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,10 @@ final class PromptPainter {
 
     private static final Endpoint NOWHERE_IN_PARTICULAR = new Endpoint("127.0.0.1:2379");
 
+    private static final int FEW_DAYS = 14;
+    private static final List<Integer> CONTEXT_COLOURS =
+            List.of(AttributedStyle.CYAN, AttributedStyle.BLUE, AttributedStyle.MAGENTA, AttributedStyle.GREEN);
+
     private final TerminalStyle look;
 
     PromptPainter(TerminalStyle look) {
@@ -28,17 +33,26 @@ final class PromptPainter {
     }
 
     /** @param columns of the terminal; a prompt that is wider than half of them gets its own line */
-    AttributedString paint(Session session, Optional<SeenHealth> health, State protection, int columns) {
+    AttributedString paint(PromptFacts facts, int columns) {
+        Session session = facts.session();
+        Optional<SeenHealth> health = facts.health();
         AttributedStringBuilder prompt = new AttributedStringBuilder();
         Optional<String> name = name(session, health);
-        prompt.append(name.orElse("quorate"));
+        if (health.filter(ClusterHealth.class::isInstance).isPresent()) {
+            session.login()
+                    .ifPresent(
+                            login -> prompt.append(Visible.line(login.user())).append("@"));
+        }
+        styled(prompt, contextStyle(facts), name.orElse("quorate"));
         if (name.isPresent()) {
             health.ifPresentOrElse(known -> seen(prompt, known), () -> prompt.append(look.choose(" …", " ...")));
         }
         if (session.etcd().tls().skipVerify()) {
             styled(prompt, RED, " UNVERIFIED");
         }
-        protection(prompt, protection);
+        facts.certificateDays().ifPresent(days -> certificate(prompt, days));
+        protection(prompt, facts.protection());
+        jobs(prompt, facts.jobs());
         boolean ownLine = columns > 0 && prompt.columnLength() > columns / 2;
         prompt.append(ownLine ? "\n" : " ");
         styled(prompt, AttributedStyle.BOLD, look.choose("› ", "> "));
@@ -53,11 +67,45 @@ final class PromptPainter {
             return session.cluster().map(Visible::line);
         }
         List<Endpoint> endpoints = session.etcd().endpoints();
-        boolean meant = !endpoints.equals(List.of(NOWHERE_IN_PARTICULAR));
+
         boolean answers = health.filter(PromptPainter::answers).isPresent();
-        return meant || answers
+        return isChosen(session) || answers
                 ? endpoints.stream().findFirst().map(endpoint -> Visible.line(endpoint.authority()))
                 : Optional.empty();
+    }
+
+    /** Whether the operator has chosen a context or endpoints. */
+    static boolean isChosen(Session session) {
+        return session.cluster().isPresent() || !session.etcd().endpoints().equals(List.of(NOWHERE_IN_PARTICULAR));
+    }
+
+    /** A protected context is red. Any other has a colour that depends only on its name. */
+    private static AttributedStyle contextStyle(PromptFacts facts) {
+        if (!(facts.protection() instanceof State.Open)) {
+            return RED.bold();
+        }
+        return facts.session()
+                .cluster()
+                .map(name -> CONTEXT_COLOURS.get(Math.floorMod(name.hashCode(), CONTEXT_COLOURS.size())))
+                .map(AttributedStyle.BOLD::foreground)
+                .orElse(AttributedStyle.DEFAULT);
+    }
+
+    private void certificate(AttributedStringBuilder prompt, long days) {
+        if (days < 0) {
+            styled(prompt, RED, " CERT-EXPIRED");
+        } else if (days < FEW_DAYS) {
+            styled(prompt, YELLOW, " CERT " + (days == 0 ? "<1" : days) + "d");
+        }
+    }
+
+    private void jobs(AttributedStringBuilder prompt, List<JobStatus> jobs) {
+        if (!jobs.isEmpty()) {
+            prompt.append(" jobs=" + jobs.size());
+        }
+        if (jobs.stream().anyMatch(job -> job.state() == JobStatus.State.ASKING)) {
+            styled(prompt, YELLOW, " ASKING");
+        }
     }
 
     private static boolean answers(SeenHealth health) {

@@ -1,9 +1,16 @@
 package dev.quorate.shell.terminal;
 
+import dev.quorate.command.CommandSpec;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.health.SeenHealth;
+import dev.quorate.output.Folding;
+import dev.quorate.session.OwnCertificate;
 import dev.quorate.session.Protection;
+import dev.quorate.session.Session;
 import dev.quorate.shell.history.History;
+import dev.quorate.shell.jobs.JobCommands;
+import dev.quorate.shell.jobs.Jobs;
 import dev.quorate.shell.line.Lexed;
 import dev.quorate.shell.line.Lexer;
 import dev.quorate.shell.line.SourceText;
@@ -15,6 +22,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
@@ -64,6 +72,9 @@ public final class ReplRunner implements InteractiveConsole {
         private final Countdown countdown;
         private final PasteGuard pastes;
         private final Fence fence = assistance.fence();
+        private final Jobs jobs = surroundings.jobs();
+        private final OwnCertificate certificate = new OwnCertificate();
+        private volatile Optional<LineStreams> running = Optional.empty();
         private int failures;
 
         Console(Terminal terminal, TerminalStyle look) throws IOException {
@@ -71,40 +82,64 @@ public final class ReplRunner implements InteractiveConsole {
             this.look = look;
             this.reader = new ConsoleReader(
                     terminal, assistance, lines, look, new Editor(terminal, surroundings.environment()));
-            this.questions = new TerminalQuestions(terminal);
+            this.questions = new TerminalQuestions(terminal, () -> running);
             this.painter = new PromptPainter(look);
-            this.watch = new HealthWatch(surroundings.sessions(), surroundings.health(), repaint);
+            this.watch = new HealthWatch(
+                    surroundings.sessions(),
+                    this::check,
+                    repaint,
+                    () -> running.filter(LineStreams::hasScreen).isPresent());
             this.countdown = new Countdown(this::protection, repaint);
             this.pastes = new PasteGuard(terminal, questions, this::protection);
         }
 
         int run() {
             surroundings.questions().become(questions);
+            if (history.entries().isEmpty()) {
+                Greeting.of(surroundings.sessions().standing()).forEach(line -> TerminalText.line(terminal, line));
+            }
+            jobs.onNotice(watch::refresh);
             watch.start();
             countdown.start();
             try (repaint;
                     watch;
                     countdown) {
                 while (true) {
-                    Optional<String> typed = read();
-                    if (typed.isEmpty()) {
-                        return ExitCode.OK.status();
-                    }
-                    Outcome outcome = runTyped(typed.get());
-                    if (outcome.leave()) {
+                    Outcome outcome = read().map(this::runTyped).orElse(new Outcome(ExitCode.OK.status(), true));
+                    if (outcome.leave() && new LeaveGuard(terminal, questions, jobs).allows()) {
                         return outcome.status();
                     }
                     watch.refresh();
                     Memory.giveBack();
                 }
+            } finally {
+                jobs.stopAll();
             }
         }
 
+        /** Finds out what the prompt shows, in the background. */
+        private Optional<SeenHealth> check() throws Exception {
+            certificate.refresh(surroundings.sessions().standing());
+            return surroundings.health().look();
+        }
+
+        private List<String> notices() {
+            int columns = terminal.getColumns() > 0 ? terminal.getColumns() : Integer.MAX_VALUE;
+            return jobs.takeNotices().stream()
+                    .flatMap(notice -> Folding.fold(notice, columns).stream())
+                    .toList();
+        }
+
+        private PromptFacts facts() {
+            Session session = surroundings.sessions().standing();
+            Optional<Long> days = certificate
+                    .of(session)
+                    .map(own -> own.validity().daysLeft(surroundings.clock().instant()));
+            return new PromptFacts(session, watch.health(), protection(), days, jobs.running());
+        }
+
         private AttributedString prompt() {
-            return fence.guard(
-                    () -> painter.paint(
-                            surroundings.sessions().standing(), watch.health(), protection(), terminal.getColumns()),
-                    new AttributedString("quorate > "));
+            return fence.guard(() -> painter.paint(facts(), terminal.getColumns()), new AttributedString("quorate > "));
         }
 
         private Protection.State protection() {
@@ -112,6 +147,7 @@ public final class ReplRunner implements InteractiveConsole {
         }
 
         private void repaint() {
+            fence.guard(() -> reader.writeAbove(this::notices));
             fence.guard(() -> reader.replacePrompt(prompt()));
         }
 
@@ -120,6 +156,7 @@ public final class ReplRunner implements InteractiveConsole {
          * in quorate, unless it occurs several times in a row.
          */
         private Optional<String> read() {
+            notices().forEach(notice -> TerminalText.line(terminal, notice));
             fence.guard(lines::follow);
             try {
                 String typed = reader.read(prompt());
@@ -192,11 +229,29 @@ public final class ReplRunner implements InteractiveConsole {
         private Outcome runOne(SourceText line) {
             LineStreams lineStreams = new LineStreams(terminal, look, surroundings.environment());
             Streams streams = lineStreams.streams(questions, surroundings.questions(), look);
-            Outcome outcome = new Foreground(terminal, line.text(), lineStreams)
-                    .run(() ->
-                            surroundings.recording().of(line, streams.error(), () -> executor.execute(line, streams)));
+            running = Optional.of(lineStreams);
+            Outcome outcome =
+                    new Foreground(terminal, history.safe(line.text()), lineStreams).run(() -> execute(line, streams));
+            running = Optional.empty();
             passwords.ended(outcome);
             return outcome;
+        }
+
+        /** An invalid line is reported at once, even if it was meant as a job. */
+        private Outcome execute(SourceText line, Streams streams) {
+            Optional<CommandSpec> command = executor.command(line);
+            Supplier<Outcome> run = line.background() && command.isPresent()
+                    ? () -> startJob(line, streams)
+                    : () -> executor.execute(line, streams);
+            return command.filter(JobCommands::actsOnJob).isPresent()
+                    ? run.get()
+                    : surroundings.recording().of(line, streams.error(), run);
+        }
+
+        private Outcome startJob(SourceText line, Streams streams) {
+            int number = jobs.start(history.safe(line.text()), streams.surface(), own -> executor.execute(line, own));
+            streams.error().line("[%d] started; fg %d shows it, stop %d ends it".formatted(number, number, number));
+            return new Outcome(ExitCode.OK.status(), false);
         }
     }
 }

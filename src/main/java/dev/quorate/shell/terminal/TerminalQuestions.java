@@ -5,12 +5,15 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.output.Visible;
 import dev.quorate.shell.run.Questions;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jline.keymap.KeyMap;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
+import org.jline.reader.Widget;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +25,12 @@ final class TerminalQuestions implements Questions {
     private static final char NO_ECHO = 0;
 
     private final Terminal terminal;
+    private final Supplier<Optional<LineStreams>> running;
     private @Nullable LineReader reader;
 
-    TerminalQuestions(Terminal terminal) {
+    /** @param running the line that asks; empty if the console itself does */
+    TerminalQuestions(Terminal terminal, Supplier<Optional<LineStreams>> running) {
+        this.running = running;
         this.terminal = terminal;
     }
 
@@ -77,7 +83,8 @@ final class TerminalQuestions implements Questions {
         }
     }
 
-    private static Optional<String> answer(Supplier<String> question) {
+    private Optional<String> answer(Supplier<String> question) {
+        running.get().ifPresent(LineStreams::share);
         try {
             return Optional.of(question.get());
         } catch (UserInterruptException e) {
@@ -107,7 +114,14 @@ final class TerminalQuestions implements Questions {
                     .variable(LineReader.DISABLE_COMPLETION, true)
                     .variable(LineReader.BELL_STYLE, "none")
                     .build();
+            Objects.requireNonNull(reader.getKeyMaps().get(LineReader.MAIN))
+                    .bind((Widget) this::ctrlZ, KeyMap.ctrl('Z'));
         }
         return reader;
+    }
+
+    private boolean ctrlZ() {
+        running.get().ifPresent(LineStreams::ctrlZTyped);
+        return true;
     }
 }

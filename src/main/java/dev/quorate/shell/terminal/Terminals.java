@@ -1,5 +1,6 @@
 package dev.quorate.shell.terminal;
 
+import dev.quorate.command.TerminalMode;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import java.io.IOException;
@@ -68,5 +69,16 @@ final class Terminals {
         if (description != null) {
             InfoCmp.setLoadedInfoCmp(type, description);
         }
+    }
+
+    /** Ignores Ctrl-C in this process. The programs that it starts still receive the signal. */
+    static TerminalMode ignoringCtrlC() {
+        return handling(Signal.INT, () -> {});
+    }
+
+    /** Runs {@code handler} for {@code signal}, instead of the present handler. */
+    static TerminalMode handling(Signal signal, Runnable handler) {
+        Object before = Signals.register(signal.name(), handler);
+        return () -> Signals.unregister(signal.name(), before);
     }
 }

@@ -123,7 +123,7 @@ class LexerTest {
                 "~del k <>f~ 7 <>",
                 "~del k >|f~ 7 >|",
                 "~del k |& head~ 7 |&",
-                "~del k &~ 7 &",
+                "~del k & get k~ 7 &",
                 "~del k&~ 6 &",
                 "~del k && get k~ 7 &&",
                 "~del k || get k~ 7 ||",

@@ -189,7 +189,7 @@ class ScriptTest {
                                 + " here (leave it out: errors and notes are shown at the terminal; as data, quote it: '2>&1')",
                         file
                                 + ":4:6: \"&\" outside quotes is a shell operator: running in the background is not"
-                                + " supported here (as data, quote it: '&')",
+                                + " supported here (it starts a job only at the prompt, as the last word of a line; as data, quote it: '&')",
                         "Error: " + file + " has 3 errors; nothing was run");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.terminal.Key;
 import dev.quorate.testing.terminal.Screen;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What helps an operator while a line is typed: Tab, hints, colours. */
@@ -111,5 +112,28 @@ class AssistanceIT extends SharedConsole {
 
     private static boolean isRed(Screen screen, String text) {
         return !screen.cellsOf(text).isEmpty() && screen.cellsOf(text).stream().allMatch(Screen.Cell::red);
+    }
+
+    @Test
+    void flagsAndQuotedWordsHaveColoursOfTheirOwn() throws Exception {
+        Screen screen = console.type("get 'a b' --prefix").await("--prefix");
+
+        assertThat(Stream.of("get", "'a b'", "--prefix")
+                        .map(word -> screen.cellsOf(word).getFirst().foreground()))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aSilentLineShowsItsTimeUntilItEnds() throws Exception {
+        console.enter("hang").await(" s, Ctrl-C cancels)");
+
+        assertThat(console.press(Key.CTRL_C).awaitCursorLine(PROMPT).text()).doesNotContain("cancels");
+    }
+
+    @Test
+    void clearLeavesOnlyThePrompt() throws Exception {
+        output("echo before");
+
+        console.enter("clear").await("empty screen", screen -> screen.text().equals(PROMPT));
     }
 }

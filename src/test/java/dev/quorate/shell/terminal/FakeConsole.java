@@ -30,6 +30,8 @@ import dev.quorate.shell.completion.LineHints;
 import dev.quorate.shell.completion.Proposal;
 import dev.quorate.shell.completion.Proposals;
 import dev.quorate.shell.history.History;
+import dev.quorate.shell.jobs.JobCommands;
+import dev.quorate.shell.jobs.Jobs;
 import dev.quorate.shell.line.Binder;
 import dev.quorate.shell.line.CommandCatalog;
 import dev.quorate.shell.line.SafeText;
@@ -42,6 +44,7 @@ import dev.quorate.shell.run.FailureReporter;
 import dev.quorate.shell.run.LineExecutor;
 import dev.quorate.shell.run.LineSessions;
 import dev.quorate.shell.run.Safeguards;
+import dev.quorate.shell.run.ScreenCommands;
 import dev.quorate.shell.run.SecretReferences;
 import dev.quorate.shell.run.ShellEscape;
 import dev.quorate.shell.run.StandardStreams;
@@ -102,8 +105,14 @@ final class FakeConsole {
         AtomicReference<Binder> lines = new AtomicReference<>();
         AtomicReference<LineExecutor> executors = new AtomicReference<>();
         EveryCommands every = new EveryCommands(lines::get, executors::get, clock);
-        Binder binder = new Binder(new CommandCatalog(
-                Stream.concat(commands().stream(), every.commands().stream()).toList()));
+        WorkingClock working = new WorkingClock(clock);
+        ActiveQuestions questions =
+                new ActiveQuestions(StandardStreams.open(environment).questions(), working);
+        Jobs jobs = new Jobs(() -> sessions, questions, working);
+        Binder binder = new Binder(new CommandCatalog(Stream.of(
+                        commands(), every.commands(), new JobCommands(jobs).commands(), new ScreenCommands().commands())
+                .flatMap(List::stream)
+                .toList()));
         lines.set(binder);
         Protection protection = new Protection(contexts, clock);
         SafeText text = new SafeText(binder.catalog());
@@ -127,9 +136,10 @@ final class FakeConsole {
                                 sessions,
                                 FakeConsole::health,
                                 protection,
-                                new ActiveQuestions(
-                                        StandardStreams.open(environment).questions(), new WorkingClock(clock)),
+                                questions,
                                 new Recording(sessions, clock, () -> text, line -> line),
+                                jobs,
+                                clock,
                                 environment))
                 .run();
         System.exit(status);
@@ -191,6 +201,7 @@ final class FakeConsole {
                 CommandSpec.named("member list", "Lists members").runs(line -> line.note("members")),
                 CommandSpec.named("member add", "Adds a member").arguments(KEY).runs(line -> line.note("added")),
                 CommandSpec.named("wait", "Waits until it is interrupted").runs(FakeConsole::await),
+                CommandSpec.named("hang", "Waits without output").runs(line -> new CountDownLatch(1).await()),
                 CommandSpec.named("stubborn", "Waits and does not mind interruptions")
                         .runs(FakeConsole::awaitStubbornly),
                 CommandSpec.named("ask", "Asks for a name")

@@ -3,6 +3,8 @@ package dev.quorate.shell.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.terminal.Key;
+import dev.quorate.testing.terminal.TerminalDriver;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Pipes, shell commands and the pager, which share the terminal with the console. */
@@ -76,5 +78,57 @@ class PipesIT extends SharedConsole {
         console.type("numbers  | ").await("where|sort|select|head");
         console.type("wh").press(Key.TAB).await("| where <column>");
         console.type("la").press(Key.TAB).await("| where last-digit =|!=|<");
+    }
+
+    @Test
+    void aProgramThatHandlesCtrlCContinues() throws Exception {
+        console.enter("!sh -c 'trap \"\" INT; echo $((40 + 2)); read a; echo \"<$a>\"'")
+                .await("42");
+
+        console.press(Key.CTRL_C).await("^C");
+        console.awaitSilence(Duration.ofMillis(500));
+
+        console.enter("typed").await("<typed>");
+        console.awaitCursorLine(PROMPT);
+    }
+
+    @Test
+    void ctrlCEndsALoopOfTheShell() throws Exception {
+        console.enter("!while :; do echo $((40 + 2)); sleep 1; done").await("42");
+
+        console.press(Key.CTRL_C).awaitCursorLine(PROMPT);
+    }
+
+    @Test
+    void aPagerStartsAfterTheQuestionsOfItsLine() throws Exception {
+        console.enter("ask | less -X").awaitCursorLine("name? (100%)");
+
+        console.enter("q and q").await("hello q and q");
+
+        console.await("(END)");
+        console.type("q").awaitCursorLine(PROMPT);
+    }
+
+    @Test
+    void pagesByItselfWithoutLess() throws Exception {
+        try (TerminalDriver own =
+                console(home).environment("PATH", home.toString()).start()) {
+            own.awaitCursorLine(PROMPT);
+
+            assertThat(own.enter("numbers").await("-- more").text())
+                    .contains("NUMBER", "no20 ")
+                    .doesNotContain("no21 ");
+            assertThat(own.type(" ").await("no43 |          3 |\n-- more").text())
+                    .containsOnlyOnce("more");
+            own.press(Key.ENTER).await("no44 |          4 |\n-- more");
+            assertThat(own.type("q").awaitCursorLine(PROMPT).text()).doesNotContain("no45", "more");
+            own.enter("numbers").await("-- more");
+            own.press(Key.CTRL_C).awaitCursorLine(PROMPT);
+        }
+    }
+
+    @Test
+    void expandWritesOneCellPerLine() throws Exception {
+        assertThat(output("numbers --expand | head 1")).isEqualTo("NUMBER      no1\nLAST DIGIT  1\n");
     }
 }

@@ -11,7 +11,10 @@ import dev.quorate.session.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jline.utils.AttributedStyle;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PromptPainterTest {
 
@@ -66,7 +69,11 @@ class PromptPainterTest {
     @Test
     void aLongOneHasALineOfItsOwn() {
         String prompt = painter.paint(
-                        session("production-europe-west"), Optional.of(health(3, 3, true, "etcd-europe-1")), OPEN, 60)
+                        facts(
+                                session("production-europe-west"),
+                                Optional.of(health(3, 3, true, "etcd-europe-1")),
+                                OPEN),
+                        60)
                 .toString();
 
         assertThat(prompt).isEqualTo("production-europe-west ●3/3 L=etcd-europe-1\n› ");
@@ -76,7 +83,7 @@ class PromptPainterTest {
     void isPlainWhereTheTerminalIs() {
         PromptPainter plain = new PromptPainter(new TerminalStyle(false, false));
 
-        String prompt = plain.paint(session("prod"), Optional.of(health(1, 3, false, null, "NOSPACE")), OPEN, 80)
+        String prompt = plain.paint(facts(session("prod"), Optional.of(health(1, 3, false, null, "NOSPACE")), OPEN), 80)
                 .toAnsi();
 
         assertThat(prompt).isEqualTo("prod *1/3 NO-QUORUM NOSPACE > ").doesNotContain(NO_COLOUR);
@@ -94,7 +101,7 @@ class PromptPainterTest {
 
     @Test
     void theProtectionIsInColourToo() {
-        String prompt = painter.paint(session("prod"), Optional.empty(), new State.Locked("prod"), 100)
+        String prompt = painter.paint(facts(session("prod"), Optional.empty(), new State.Locked("prod")), 100)
                 .toAnsi();
 
         assertThat(prompt).containsPattern("\\033\\[[0-9;]*35[0-9;]*m PROTECTED");
@@ -110,7 +117,8 @@ class PromptPainterTest {
                 EtcdSettings.KeepAlive.DEFAULT);
         Session session = new Session(Optional.of("prod"), careless, Session.Options.DEFAULT);
 
-        String prompt = painter.paint(session, Optional.of(health(1, 1, true, "m1")), new State.Locked("prod"), 100)
+        String prompt = painter.paint(
+                        facts(session, Optional.of(health(1, 1, true, "m1")), new State.Locked("prod")), 100)
                 .toString();
 
         assertThat(prompt).isEqualTo("prod ●1/1 L=m1 UNVERIFIED PROTECTED › ");
@@ -124,13 +132,33 @@ class PromptPainterTest {
         assertThat(prompt(new State.Unlocked("prod", Duration.ofMillis(1)))).contains(" UNLOCKED 1s ›");
     }
 
+    @ParameterizedTest
+    @CsvSource({"14,prod … ›", "13,prod … CERT 13d ›", "0,prod … CERT <1d ›", "-1,prod … CERT-EXPIRED ›"})
+    void showsTheDaysOfTheClientCertificateWhenTheyAreFew(long days, String expected) {
+        var facts = new PromptFacts(session("prod"), Optional.empty(), OPEN, Optional.of(days), List.of());
+
+        assertThat(painter.paint(facts, 80).toString()).isEqualTo(expected + " ");
+    }
+
+    @Test
+    void aContextHasItsOwnColourAndIsRedIfProtected() {
+        assertThat(colourOf("prod", OPEN)).isNotEqualTo(colourOf("test", OPEN));
+        assertThat(colourOf("prod", new State.Locked("prod")))
+                .isEqualTo(AttributedStyle.BOLD.foreground(AttributedStyle.RED));
+    }
+
+    private AttributedStyle colourOf(String context, State protection) {
+        return painter.paint(facts(session(context), Optional.empty(), protection), 80)
+                .styleAt(0);
+    }
+
     private String prompt(State protection) {
-        return painter.paint(session("prod"), Optional.of(health(3, 3, true, "m1")), protection, 100)
+        return painter.paint(facts(session("prod"), Optional.of(health(3, 3, true, "m1")), protection), 100)
                 .toString();
     }
 
     private String prompt(String cluster, SeenHealth health) {
-        return painter.paint(session(cluster), Optional.ofNullable(health), OPEN, 100)
+        return painter.paint(facts(session(cluster), Optional.ofNullable(health), OPEN), 100)
                 .toString();
     }
 
@@ -147,5 +175,9 @@ class PromptPainterTest {
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
         return new Session(Optional.ofNullable(cluster), etcd, Session.Options.DEFAULT);
+    }
+
+    private static PromptFacts facts(Session session, Optional<SeenHealth> health, State protection) {
+        return new PromptFacts(session, health, protection, Optional.empty(), List.of());
     }
 }
