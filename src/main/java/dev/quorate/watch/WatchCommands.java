@@ -39,11 +39,7 @@ public final class WatchCommands implements CommandGroup {
             }
             return;
         }
-        WatchLine watch = WatchLine.of(line, environment);
-        var printer = new WatchPrinter(line);
-        try (var running = watches.open(watch.request(), response -> printer.accept(response, watch.command()))) {
-            running.await();
-        }
+        new SingleWatch(line, watches, WatchLine.of(line, environment)).run();
         throw OperatorException.of(ExitCode.INTERRUPTED, "watch is canceled by the server");
     }
 }

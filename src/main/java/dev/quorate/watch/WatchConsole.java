@@ -59,7 +59,11 @@ final class WatchConsole implements AutoCloseable {
         Values values = line.bind(List.of(WATCH), words);
         WatchLine watch = WatchLine.of(values, environment);
         String id = Integer.toString(++started);
-        running.put(id, watches.open(watch.request(), response -> printer.accept(response, watch.command())));
+        var coverage = new WatchCoverage(watch.request());
+        running.put(id, watches.open(watch.request(), response -> {
+            coverage.add(response).ifPresent(line::note);
+            printer.accept(response, watch.command());
+        }));
         line.note("watch " + id + " is on " + String.join(" ", watch.keys()));
     }
 
