@@ -24,7 +24,7 @@ enum TopColumn {
     LATENCY(
             "LATENCY",
             2,
-            "time of its last status calls, from here; x is no answer",
+            "time of its last status calls; x means unanswered",
             member -> TopCell.seconds(
                     member.status().map(_ -> member.state().latency().toNanos() / 1e9), new Limits(0.5, 1))),
     INDEX(
