@@ -6,7 +6,7 @@ _quorate_at() { # what may stand at a place among the command words
     words=() also=() flags=() kinds=()
     case $1 in
     '')
-        words=(connect use context protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host audit sandbox history help options version completion wait assert record every run exit)
+        words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host audit sandbox history help options version clear jobs fg stop completion wait assert record every run exit)
         also=(compact)
         flags=(--command --set --keep-going --echo --version)
         kinds=('--command=' '-c=' '--set=')
@@ -42,6 +42,8 @@ _quorate_at() { # what may stand at a place among the command words
         flags=(--none)
         kinds=('1=live')
         ;;
+    whoami)
+        ;;
     protect)
         kinds=('1=live')
         ;;
@@ -52,10 +54,10 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=' '*=')
         ;;
     set)
-        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex debug history-values secret-words pager yes dry-run' '2=')
+        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager yes dry-run' '2=')
         ;;
     unset)
-        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex debug history-values secret-words pager yes dry-run')
+        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager yes dry-run')
         ;;
     get)
         flags=(--prefix --from-key --keys-only --count-only --print-value-only --limit --rev --sort-by --order --consistency --fail-missing --min-create-rev --max-create-rev --min-mod-rev --max-mod-rev --stream)
@@ -625,6 +627,16 @@ _quorate_at() { # what may stand at a place among the command words
     version)
         flags=(--cluster)
         ;;
+    clear)
+        ;;
+    jobs)
+        ;;
+    fg)
+        kinds=('1=')
+        ;;
+    stop)
+        kinds=('1=')
+        ;;
     completion)
         kinds=('1=:bash zsh fish')
         ;;
@@ -662,7 +674,7 @@ _quorate_at() { # what may stand at a place among the command words
 }
 
 _quorate_options() { # what may stand in every line
-    flags+=(--endpoints --cacert --cert --key --discovery-srv --discovery-srv-name --insecure-discovery --insecure-transport --insecure-skip-tls-verify --user --password --password-file --auth-jwt-token --dial-timeout --command-timeout --keepalive-time --keepalive-timeout --max-request-bytes --max-recv-bytes --write-out --compat --hex --debug --yes --dry-run --context --cluster --at --help)
+    flags+=(--endpoints --cacert --cert --key --discovery-srv --discovery-srv-name --insecure-discovery --insecure-transport --insecure-skip-tls-verify --user --password --password-file --auth-jwt-token --dial-timeout --command-timeout --keepalive-time --keepalive-timeout --max-request-bytes --max-recv-bytes --write-out --compat --hex --expand --debug --yes --dry-run --context --cluster --at --help)
     kinds+=('--endpoints=live' '--cacert=file' '--cert=file' '--key=file' '--discovery-srv=' '-d=' '--discovery-srv-name=' '--user=' '--password=' '--password-file=file' '--auth-jwt-token=' '--dial-timeout=' '--command-timeout=' '--keepalive-time=' '--keepalive-timeout=' '--max-request-bytes=' '--max-recv-bytes=' '--write-out=:auto table simple json yaml fields protobuf' '-w=:auto table simple json yaml fields protobuf' '--compat=:auto 3.5 3.6 3.7' '--context=live' '--cluster=live' '--at=live')
 }
 
