@@ -4,6 +4,8 @@ import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.node.NodeDirectory;
 import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.schedule.RemoveSchedule;
+import dev.quorate.provision.schedule.ScheduleLayout;
 import dev.quorate.provision.step.host.RemoveFiles;
 import dev.quorate.provision.step.host.RemoveFirewallRules;
 import dev.quorate.provision.step.host.RemoveGroup;
@@ -36,6 +38,8 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
         return List.of(
                 Stage.parallel(leaving, layout -> new StopMember(layout.node())),
                 Stage.parallel(leaving, this::removeData),
+                Stage.parallel(leaving, layout -> new RemoveSchedule(new ScheduleLayout(layout)))
+                        .onlyIf(spec.service().onHosts()),
                 Stage.parallel(
                         leaving,
                         layout -> new RemoveService(layout.host(), layout.spec().service())),

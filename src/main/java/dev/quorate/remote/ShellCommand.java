@@ -67,7 +67,8 @@ public record ShellCommand(List<String> words, Access access, byte[] input, Dura
                 .toList();
     }
 
-    private static String quote(String word) {
+    /** {@code word} as a POSIX shell reads it back. */
+    public static String quote(String word) {
         if (PLAIN.matcher(word).matches()) {
             return word;
         }

@@ -5,23 +5,30 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Optional;
 
 /**
  * A snapshot in a folder.
  *
+ * @param file its path in its {@link SnapshotStorage}
  * @param saved when it was saved; without a manifest, when the file was last modified
  * @param size in bytes
  * @param manifest empty if there is none, or if it belongs to another file
  */
 record KeptSnapshot(Path file, Instant saved, long size, Optional<SnapshotManifest> manifest) {
 
+    static final Comparator<KeptSnapshot> NEWEST_FIRST =
+            Comparator.comparing(KeptSnapshot::saved).reversed().thenComparing(KeptSnapshot::name);
+
+    /** A file on this machine. */
     static KeptSnapshot of(Path file) throws IOException {
-        Optional<SnapshotManifest> manifest = manifest(file);
-        Instant written = Files.getLastModifiedTime(file).toInstant();
-        return new KeptSnapshot(
-                file, manifest.map(SnapshotManifest::saved).orElse(written), Files.size(file), manifest);
+        return of(file, Files.getLastModifiedTime(file).toInstant(), Files.size(file), manifest(file));
+    }
+
+    static KeptSnapshot of(Path file, Instant modified, long size, Optional<SnapshotManifest> manifest) {
+        return new KeptSnapshot(file, manifest.map(SnapshotManifest::saved).orElse(modified), size, manifest);
     }
 
     /** Ignores the manifest of an older file with the same name: its SHA-256 differs from the one at the end of this file. */
@@ -46,6 +53,10 @@ record KeptSnapshot(Path file, Instant saved, long size, Optional<SnapshotManife
 
     String name() {
         return file.getFileName().toString();
+    }
+
+    String manifestName() {
+        return SnapshotFolder.manifest(file).getFileName().toString();
     }
 
     String cluster() {

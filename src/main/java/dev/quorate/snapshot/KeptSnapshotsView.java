@@ -10,19 +10,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The snapshots in a folder, newest first. */
-record KeptSnapshotsView(List<KeptSnapshot> snapshots) implements View {
+record KeptSnapshotsView(SnapshotStorage storage, List<KeptSnapshot> snapshots) implements View {
 
     private static final List<String> COLUMNS =
             List.of("name", "saved", "cluster", "member", "revision", "size", "remarks");
 
     @Override
     public Tree tree() {
-        return Tree.array(snapshots.stream().map(KeptSnapshotsView::tree).toList());
+        return Tree.array(snapshots.stream().map(this::tree).toList());
     }
 
-    private static Tree tree(KeptSnapshot snapshot) {
+    private Tree tree(KeptSnapshot snapshot) {
         var fields = Tree.fields()
-                .put("file", snapshot.file().toString())
+                .put("file", storage.location(snapshot.name()))
                 .put("saved", snapshot.saved().toString())
                 .put("size", snapshot.size());
         snapshot.manifest().ifPresent(manifest -> fields.put("manifest", manifest.tree()));

@@ -6,6 +6,7 @@ import dev.quorate.etcd.EtcdClient;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.LastSnapshot;
 import dev.quorate.undo.KeyRestore;
 import dev.quorate.undo.UndoJournal;
@@ -21,6 +22,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
+        ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
         UndoJournal journal = new UndoJournal(shared.home(), shared.sessions());
         return List.of(
                 new SnapshotCommands(
@@ -33,7 +35,8 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                 new SnapshotContentCommands(folder()),
                 new SnapshotChangeCommands(
                         shared.connections(), new KeyRestore(shared.connections(), journal), folder()),
-                new SnapshotFolderCommands(folder(), shared.clock()));
+                new SnapshotFolderCommands(locations(choice), new SnapshotCopier(shared.home()), shared.clock()),
+                new ScheduleCommands(choice, shared::operations, shared::clusterHosts));
     }
 
     @Override
@@ -52,13 +55,23 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
         if (!Files.isDirectory(folder)) {
             return Optional.empty();
         }
-        return folder().list(Optional.of(folder.toString())).stream()
-                .filter(SnapshotFeature::isUndamaged)
-                .findFirst()
-                .map(newest -> new LastSnapshot(
-                        newest.file(),
-                        newest.saved(),
-                        newest.manifest().map(SnapshotManifest::revision).orElse(0L)));
+List<KeptSnapshot> snapshots = new LocalStorage(folder).snapshots(); return snapshots.stream().sorted(KeptSnapshot.NEWEST_FIRST).filter(SnapshotFeature::isUndamaged)
+                        .findFirst()
+                        .map(newest -> new LastSnapshot(
+                                newest.file(),
+                                newest.saved(),
+                                newest.manifest()
+                                        .map(SnapshotManifest::revision)
+                                        .orElse(0L)));
+    }
+
+    private SnapshotLocations locations(ClusterChoice choice) {
+        return new SnapshotLocations(
+                folder(),
+                choice,
+                settings -> shared.sshHosts().host(settings),
+                remote -> new RcloneStorage(shared.thisMachine(), remote, shared.home()));
+
     }
 
     private static boolean isUndamaged(KeptSnapshot snapshot) {

@@ -11,12 +11,9 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The folder with the snapshots of the cluster in use. Commands accept the file name alone for a snapshot in it. */
 public final class SnapshotFolder {
@@ -62,62 +59,36 @@ public final class SnapshotFolder {
         if (word.isPresent()) {
             return Path.of(word.get());
         }
+        if (directory().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "snapshot save needs <file>: the file to save into",
+                    "with a saved context it may be left out: connect ENDPOINTS --save NAME");
+        }
+        return created().resolve(TIME.format(clock.instant()) + ".db");
+    }
+
+    /** This folder, which is created if it is missing. */
+    Path created() {
         Path folder = directory()
                 .orElseThrow(() -> OperatorException.of(
-                        ExitCode.BAD_ARGUMENTS,
-                        "snapshot save needs <file>: the file to save into",
-                        "with a saved context it may be left out: connect ENDPOINTS --save NAME"));
+                        ExitCode.BAD_ARGUMENTS, "no context is in use: name a directory of snapshots"));
         try {
             PrivateFiles.createFolder(folder);
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(folder, e);
         }
-        return folder.resolve(TIME.format(clock.instant()) + ".db");
-    }
-
-    /** The snapshots in the directory {@code word}, else in this folder, newest first. */
-    List<KeptSnapshot> list(Optional<String> word) {
-        Path folder = word.map(Path::of)
-                .or(this::directory)
-                .orElseThrow(() -> OperatorException.of(
-                        ExitCode.BAD_ARGUMENTS, "no context is in use: name a directory of snapshots"));
-        if (!Files.isDirectory(folder)) {
-            if (word.isEmpty()) {
-                return List.of();
-            }
-            throw OperatorException.of(ExitCode.IO, "directory " + folder + " does not exist");
-        }
-        return SnapshotFaults.reading(folder, () -> snapshots(folder));
-    }
-
-    private static List<KeptSnapshot> snapshots(Path folder) throws IOException {
-        List<KeptSnapshot> found = new ArrayList<>();
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (TrailingDigest.within(Files.size(file))) {
-                    found.add(KeptSnapshot.of(file));
-                }
-            }
-        }
-        found.sort(Comparator.comparing(KeptSnapshot::saved).reversed().thenComparing(KeptSnapshot::name));
-        return found;
-    }
-
-    /** Deletes each manifest after its snapshot: without a manifest, a snapshot that is left behind would never be pruned. */
-    static void delete(List<KeptSnapshot> snapshots) {
-        for (KeptSnapshot snapshot : snapshots) {
-            SnapshotFaults.reading(
-                    snapshot.file(),
-                    () -> Files.deleteIfExists(snapshot.file()) && Files.deleteIfExists(manifest(snapshot.file())));
-        }
+        return folder;
     }
 
     /** The file names in this folder, for completion; empty if it cannot be read. */
     public List<String> names() {
         try {
-            return directory().isEmpty()
-                    ? List.of()
-                    : list(Optional.empty()).stream().map(KeptSnapshot::name).toList();
+            return directory().stream()
+                    .flatMap(folder -> new LocalStorage(folder).snapshots().stream())
+                    .sorted(KeptSnapshot.NEWEST_FIRST)
+                    .map(KeptSnapshot::name)
+                    .toList();
         } catch (OperatorException e) {
             return List.of();
         }

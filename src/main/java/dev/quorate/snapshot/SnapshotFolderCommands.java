@@ -11,29 +11,36 @@ import dev.quorate.command.OnProtected;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.guard.Confirmation;
 import dev.quorate.guard.Risk;
+import dev.quorate.passphrase.SudoFlags;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** {@code snapshot list|prune}: lists saved snapshots, and deletes old ones. */
+/** {@code snapshot list|prune|copy}: manages saved snapshots, here and elsewhere. */
 public final class SnapshotFolderCommands implements CommandGroup {
 
     private static final Argument<Optional<String>> DIRECTORY = Argument.optional(
             "directory",
             ValueTypes.TEXT.named("directory").completing(CompletionKind.DIRECTORY),
-            "folder of snapshots (default: that of the cluster in use)");
+            "DIRECTORY, HOST:DIRECTORY or rclone:REMOTE:PATH (default: the cluster's on this machine)");
+    private static final Argument<String> SOURCE = Argument.required(
+            "snapshot",
+            ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
+            "FILE, HOST:FILE or rclone:REMOTE:FILE; the newest of a directory if it ends with / or :");
     private static final Flag<Long> KEEP =
             Flag.value("keep", ValueTypes.DECIMAL, 10L, "how many of the newest snapshots of each cluster stay");
-    private static final Flag<Duration> WITHIN =
+    static final Flag<Duration> WITHIN =
             Flag.value("within", ValueTypes.DURATION, Duration.ZERO, "snapshots younger than this stay too: 7d");
 
-    private final SnapshotFolder folder;
+    private final SnapshotLocations locations;
+    private final SnapshotCopier copier;
     private final Clock clock;
 
-    public SnapshotFolderCommands(SnapshotFolder folder, Clock clock) {
-        this.folder = folder;
+    SnapshotFolderCommands(SnapshotLocations locations, SnapshotCopier copier, Clock clock) {
+        this.locations = locations;
+        this.copier = copier;
         this.clock = clock;
     }
 
@@ -44,36 +51,76 @@ public final class SnapshotFolderCommands implements CommandGroup {
                         .example("snapshot list")
                         .group(SnapshotCommands.GROUP)
                         .details("""
-                                With what was known when each was saved. Their names alone are enough for the other commands on
-                                snapshots.
+                                With what was known when each was saved. For those in the cluster's directory on this machine,
+                                other commands need only the name. MEMBER: is the directory of that member's schedule.
+
+                                  snapshot list etcd1:
+                                  snapshot list ops@vault:/srv/etcd
+                                  snapshot list rclone:s3:backups/prod
                                 """)
                         .arguments(DIRECTORY)
-                        .runs(line -> line.print(new KeptSnapshotsView(folder.list(line.get(DIRECTORY))))),
+                        .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                        .runs(this::list),
+                SnapshotCommands.command("snapshot copy", "Copies a snapshot to or from a host or S3, and verifies it")
+                        .details("""
+                                The manifest is copied too, and no snapshot is overwritten. S3 and other storage need rclone on
+                                this machine, with a remote made by 'rclone config'.
+
+                                  snapshot copy etcd1:
+                                  snapshot copy backup.db ops@vault:/srv/etcd
+                                  snapshot copy rclone:s3:backups/prod/ .
+                                """)
+                        .effect(Effect.WRITES)
+                        .onProtected(OnProtected.RUNS)
+                        .arguments(SOURCE, DIRECTORY)
+                        .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                        .runs(this::copy),
                 CommandSpec.named("snapshot prune", "Deletes old snapshots, keeping the newest")
                         .group(SnapshotCommands.GROUP)
                         .details("""
                                 Shows which, and asks. Only files that snapshot save wrote with their manifest are deleted.
 
                                   snapshot prune --keep 10 --within 7d
+                                  snapshot prune rclone:s3:backups/prod --within 30d
                                 """)
                         .effect(Effect.DESTROYS)
                         .onProtected(OnProtected.RUNS)
                         .arguments(DIRECTORY)
-                        .flags(KEEP, WITHIN)
+                        .flags(KEEP, WITHIN, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
                         .runs(this::prune));
     }
 
-    private void prune(Invocation line) {
+    private void list(Invocation line) throws InterruptedException {
+        SnapshotStorage storage = locations.directory(line.get(DIRECTORY));
+        line.print(new KeptSnapshotsView(storage, storage.newestFirst()));
+    }
+
+    private void copy(Invocation line) throws InterruptedException {
+        SnapshotLocations.Found source = locations.snapshot(line.get(SOURCE));
+        SnapshotStorage target = locations.directory(line.get(DIRECTORY));
+        String route =
+                source.location() + " to " + target.location(source.snapshot().name());
+        if (line.dryRun()) {
+            line.note("would copy " + route);
+            return;
+        }
+        line.note("copying " + route);
+        copier.copy(source, target);
+        line.print(new KeptSnapshotsView(target, List.of(source.snapshot())));
+    }
+
+    private void prune(Invocation line) throws InterruptedException {
+        SnapshotStorage storage = locations.directory(line.get(DIRECTORY));
         Retention retention =
                 new Retention(Math.toIntExact(Math.clamp(line.get(KEEP), 1, 1_000_000)), line.get(WITHIN));
-        List<KeptSnapshot> expired = retention.expired(folder.list(line.get(DIRECTORY)), clock.instant());
+        List<KeptSnapshot> expired = retention.expired(storage.newestFirst(), clock.instant());
         String names = expired.stream().map(KeptSnapshot::name).collect(Collectors.joining(", "));
         if (expired.isEmpty() || line.dryRun()) {
             line.note(expired.isEmpty() ? "nothing to delete" : "would delete " + names);
             return;
         }
         new Confirmation(line).of(new Risk.Disruption("will delete " + names));
-        SnapshotFolder.delete(expired);
-        line.print(new KeptSnapshotsView(expired));
+        storage.deleteAll(expired);
+        line.print(new KeptSnapshotsView(storage, expired));
     }
 }

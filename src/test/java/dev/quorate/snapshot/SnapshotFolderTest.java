@@ -2,19 +2,12 @@ package dev.quorate.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.session.ContextStore;
-import dev.quorate.session.QuorateHome;
-import dev.quorate.session.SessionResolver;
-import dev.quorate.session.Sessions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +19,7 @@ class SnapshotFolderTest {
     Path directory;
 
     @Test
-    void listsSnapshotsWithTheManifestsThatBelongToThem() throws IOException {
+    void listsSnapshotsWithTheManifestsThatBelongToThem() throws Exception {
         save("old.db", "prod", 3);
         save("new.db", "prod", 1);
         save("replaced.db", "prod", 2);
@@ -45,7 +38,7 @@ class SnapshotFolderTest {
     }
 
     @Test
-    void keepsTheNewestOfEachClusterAndWhatIsYoung() throws IOException {
+    void keepsTheNewestOfEachClusterAndWhatIsYoung() throws Exception {
         save("a1.db", "a", 1);
         save("a2.db", "a", 2);
         save("a9.db", "a", 9);
@@ -54,21 +47,19 @@ class SnapshotFolderTest {
 
         assertThat(expired(1, Duration.ZERO)).containsExactly("a2.db", "a9.db");
         assertThat(expired(1, Duration.ofDays(3))).containsExactly("a9.db");
-        SnapshotFolder.delete(new Retention(1, Duration.ZERO).expired(list(), NOON));
+        new LocalStorage(directory).deleteAll(new Retention(1, Duration.ZERO).expired(list(), NOON));
 
         assertThat(list()).extracting(KeptSnapshot::name).containsExactlyInAnyOrder("a1.db", "b8.db", "foreign.db");
         assertThat(directory.resolve("a9.db.json")).doesNotExist();
     }
 
-    private List<String> expired(int newest, Duration age) {
+    private List<String> expired(int newest, Duration age) throws InterruptedException {
         return new Retention(newest, age)
                 .expired(list(), NOON).stream().map(KeptSnapshot::name).toList();
     }
 
-    private List<KeptSnapshot> list() {
-        QuorateHome home = new QuorateHome(directory.resolve("home"));
-        Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(home)).forOneLine());
-        return new SnapshotFolder(home, sessions, Clock.systemUTC()).list(Optional.of(directory.toString()));
+    private List<KeptSnapshot> list() throws InterruptedException {
+        return new LocalStorage(directory).newestFirst();
     }
 
     /** A snapshot that is so many days old. */

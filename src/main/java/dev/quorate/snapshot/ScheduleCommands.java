@@ -1,0 +1,103 @@
+package dev.quorate.snapshot;
+
+import dev.quorate.command.CommandGroup;
+import dev.quorate.command.CommandSpec;
+import dev.quorate.command.CompletionKind;
+import dev.quorate.command.Effect;
+import dev.quorate.command.Flag;
+import dev.quorate.command.Invocation;
+import dev.quorate.command.ValueTypes;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
+import dev.quorate.operation.ClusterChoice;
+import dev.quorate.operation.ClusterHosts;
+import dev.quorate.operation.HostReply;
+import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.OperationRunner;
+import dev.quorate.passphrase.SudoFlags;
+import dev.quorate.provision.schedule.ScheduleStatus;
+import dev.quorate.provision.schedule.SnapshotSchedule;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** {@code snapshot schedule}, with {@code status} and {@code remove}. */
+record ScheduleCommands(ClusterChoice choice, Supplier<OperationRunner> operations, Supplier<ClusterHosts> hosts)
+        implements CommandGroup {
+
+    private static final Flag<List<String>> MEMBERS = Flag.repeated(
+            "member",
+            ValueTypes.TEXT.named("name").completing(CompletionKind.HOST),
+            "only the host of this member; can be repeated");
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                command("snapshot schedule", "Installs a systemd timer that saves snapshots on the hosts")
+                        .effect(Effect.WRITES)
+                        .details("""
+                                Each host saves a snapshot of its member, verifies it and deletes old ones. The first is saved
+                                at once, as a test. Run it again, with all flags, to change the schedule, and after members have
+                                been added or moved. --upload needs rclone on the hosts. The timer never deletes uploaded
+                                snapshots: use snapshot prune or a lifecycle rule of the bucket.
+
+                                  snapshot schedule --every 6h --keep 28
+                                  snapshot schedule --member etcd2 --upload rclone:s3:backups/prod --rclone-config rclone.conf
+                                """)
+                        .flags(ScheduleLine.flags())
+                        .flags(MEMBERS)
+                        .runs(this::install),
+                command("snapshot schedule status", "Shows the age and the last result of scheduled snapshots")
+                        .details("""
+                                The exit status is 1 if no host has a schedule, or if one does not work or cannot be checked.
+
+                                  snapshot schedule status
+                                """)
+                        .runs(this::status),
+                command("snapshot schedule remove", "Removes the snapshot timer from the hosts")
+                        .effect(Effect.WRITES)
+                        .details("""
+                                The snapshots stay.
+
+                                  snapshot schedule remove --member etcd2
+                                """)
+                        .flags(MEMBERS)
+                        .runs(line -> change(line, cluster(line), Optional.empty())));
+    }
+
+    private CommandSpec.Builder command(String words, String summary) {
+        return SnapshotCommands.command(words, summary)
+                .changes(choice::target)
+                .arguments(ClusterChoice.NAME)
+                .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+    }
+
+    private void install(Invocation line) throws Exception {
+        KnownCluster cluster = cluster(line);
+        change(
+                line,
+                cluster,
+                Optional.of(ScheduleLine.schedule(line, cluster.spec().name())));
+    }
+
+    private void change(Invocation line, KnownCluster cluster, Optional<SnapshotSchedule> schedule) throws Exception {
+        operations.get().run(line, cluster, new ScheduleChange(cluster.members(line.get(MEMBERS)), schedule));
+    }
+
+    private void status(Invocation line) throws InterruptedException {
+        SchedulesView view = new SchedulesView(HostReply.fromAll(hosts.get(), cluster(line), ScheduleStatus::of));
+        line.print(view);
+        view.requireWorking();
+    }
+
+    private KnownCluster cluster(Invocation line) {
+        KnownCluster cluster = choice.cluster(line);
+        if (!cluster.spec().service().onHosts()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    cluster.spec().name() + " runs on this machine without systemd, so it cannot have a timer",
+                    "while the console is open: every 1h snapshot save");
+        }
+        return cluster;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.quorate.snapshot;
+
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.Failure;
+import dev.quorate.failure.OperatorException;
+import dev.quorate.operation.HostReply;
+import dev.quorate.output.Table;
+import dev.quorate.output.TableView;
+import dev.quorate.output.Tree;
+import dev.quorate.provision.schedule.ScheduleStatus;
+import dev.quorate.time.DurationText;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The snapshot schedule of each host of a cluster. */
+record SchedulesView(List<HostReply<Optional<ScheduleStatus>>> hosts) implements TableView {
+
+    /** @throws OperatorException if a schedule does not work or cannot be checked, or if there is none */
+    void requireWorking() {
+        String problems = hosts.stream()
+                .flatMap(host -> problem(host).map(text -> host.member() + ": " + text).stream())
+                .collect(Collectors.joining("\n"));
+        if (!problems.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR, problems, "fix the cause, then run snapshot schedule again to test it");
+        }
+        if (hosts.stream().allMatch(host -> status(host).isEmpty())) {
+            throw OperatorException.of(ExitCode.ERROR, "no host saves snapshots", "snapshot schedule --every 1h");
+        }
+    }
+
+    @Override
+    public Tree tree() {
+        return Tree.array(hosts.stream().map(SchedulesView::tree).toList());
+    }
+
+    private static Tree tree(HostReply<Optional<ScheduleStatus>> host) {
+        Tree.Builder fields = Tree.fields().put("member", host.member());
+        status(host).ifPresent(status -> {
+            fields.put("everySeconds", status.every().toSeconds())
+                    .put("directory", status.directory())
+                    .put("upload", status.upload())
+                    .put("active", status.active())
+                    .put("snapshots", status.count())
+                    .put("lastResult", status.result());
+            status.age().ifPresent(age -> fields.put("ageSeconds", age.toSeconds()));
+        });
+        problem(host).ifPresent(problem -> fields.put("problem", problem));
+        return fields.build();
+    }
+
+    @Override
+    public Table table() {
+        return Table.leftAligned(
+                        List.of("member", "last result", "age", "every", "kept", "directory", "upload"),
+                        hosts.stream().map(SchedulesView::row).toList())
+                .withExpendable(List.of("upload", "directory"));
+    }
+
+    private static List<String> row(HostReply<Optional<ScheduleStatus>> host) {
+        return status(host)
+                .map(status -> List.of(
+                        host.member(),
+                        status.result(),
+                        status.age().map(DurationText::rough).orElse(""),
+                        DurationText.text(status.every()),
+                        Long.toString(status.count()),
+                        status.directory(),
+                        status.upload()))
+                .orElse(List.of(
+                        host.member(), host.failure().isPresent() ? "unknown" : "no schedule", "", "", "", "", ""));
+    }
+
+    private static Optional<ScheduleStatus> status(HostReply<Optional<ScheduleStatus>> host) {
+        return host.value().flatMap(status -> status);
+    }
+
+    private static Optional<String> problem(HostReply<Optional<ScheduleStatus>> host) {
+        return host.failure().map(Failure::what).or(() -> status(host).flatMap(ScheduleStatus::problem));
+    }
+}

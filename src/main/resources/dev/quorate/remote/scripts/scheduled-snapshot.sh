@@ -1,0 +1,78 @@
+#!/bin/sh
+# Saves a snapshot of the member on this host, verifies it, deletes old ones and uploads the new one. $1 is the directory with
+# the settings. $2 is the file that gets "ok", or else why the run failed.
+# shellcheck disable=SC2154,SC1091 # the variables are in the settings
+set -eu
+umask 077
+export LC_ALL=C ETCDCTL_API=3
+result=$2
+. "$1/settings"
+[ ! -e "$1/login" ] || { ETCDCTL_USER=$(cat "$1/login") && export ETCDCTL_USER; }
+[ ! -e "$1/rclone.conf" ] || export RCLONE_CONFIG="$1/rclone.conf"
+draft=$directory/.$cluster-$member.new
+
+finish() {
+    status=$?
+    set +e
+    rm -f "$draft" "$draft.part"
+    if [ "$status" = 0 ]; then echo ok; else echo "cannot $step: $(tail -n 1 "$result.log")"; fi >"$result.new"
+    mv "$result.new" "$result"
+    cat "$result.log" "$result"
+}
+fail() { echo "$1" >&2 && exit 1; }
+ask() { "$programs/etcdctl" --endpoints "$endpoint" --cacert "$authority" --cert "$certificate" --key "$key" --dial-timeout 20s "$@"; }
+field() { printf '%s\n' "$2" | sed -n "s/^\"$1\" : //p" | tr -d '"'; }
+
+step="prepare $directory"
+mkdir -p "${result%/*}"
+exec 2>"$result.log"
+trap finish EXIT
+trap 'fail "the service was stopped, or took too long"' TERM
+mkdir -p "$directory"
+cd "$directory"
+
+# The read needs a quorum. A member that is cut off would replace good snapshots with copies of outdated data.
+step="read from $member"
+ask get health --command-timeout 20s >/dev/null
+state=$(ask endpoint status --command-timeout 20s -w fields)
+alarms=$(ask alarm list --command-timeout 20s | sed -n 's/.*alarm:\([A-Z]*\).*/"\1"/p' | sort -u | paste -sd, -)
+# etcd 3.4 has no auth status.
+auth=$(ask auth status 2>/dev/null | sed -n 's/^Authentication Status: //p')
+[ -n "$auth" ] || auth=${ETCDCTL_USER:+true}
+
+# The member may use the same disk. It needs room to defragment, and for its write-ahead log.
+step="save the snapshot"
+needed=$(($(field DBSize "$state") / 512 + 262144))
+[ "$(df -Pk . | awk 'NR == 2 { print $4 }')" -ge "$needed" ] || fail "less than $((needed / 1024)) MiB are free in $directory"
+saved=$(date -u +%Y-%m-%dT%H:%M:%SZ)
+name=$cluster-$member-$(echo "$saved" | tr -d :-).db
+ask snapshot save "$draft" >&2
+
+step="verify the snapshot"
+tool=$programs/etcdutl
+[ -x "$tool" ] || tool=$programs/etcdctl
+contents=$("$tool" snapshot status "$draft" -w fields)
+sha256=$(head -c -32 "$draft" | sha256sum | cut -d' ' -f1)
+[ "$sha256" = "$(tail -c 32 "$draft" | od -An -vtx1 | tr -d ' \n')" ] || fail "its SHA-256 is wrong"
+
+step="write the manifest"
+cat >"./$name.json" <<END
+{"saved":"$saved","cluster":"$cluster","endpoint":"$endpoint","member":"$member",
+"etcdVersion":"$(field Version "$state")","storageVersion":"$(field Version "$contents")",
+"revision":$(field Revision "$contents"),"size":$(stat -c %s "$draft"),"sha256":"$sha256",
+"auth":${auth:-false},"alarms":[$alarms]}
+END
+mv "$draft" "./$name"
+sync "./$name" "./$name.json" .
+
+# The new snapshot always stays, even if the clock was set back.
+step="delete old snapshots"
+printf '%s\n' "$cluster-$member"-????????T??????Z.db | grep -vxF -- "$name" | sort -r | tail -n "+$keep" | while read -r old; do
+    if [ -e "./$old.json" ] && [ $(($(date +%s) - $(stat -c %Y "./$old"))) -ge "$within" ]; then rm -- "$old" "$old.json"; fi
+done
+
+step="upload to $upload"
+if [ -n "$upload" ]; then
+    rclone copy --no-traverse -- "./$name" "$upload"
+    rclone copy --no-traverse -- "./$name.json" "$upload"
+fi
