@@ -368,8 +368,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     doctor)
-        flags=(--period)
-        kinds=('--period=')
+        flags=(--period --no-hosts --sudo-password-file --sudo-password-env)
+        kinds=('--period=' '--sudo-password-file=file' '--sudo-password-env=')
         ;;
     top)
         flags=(--batch --count --interval)
@@ -422,7 +422,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--prefix=live' '--dest-prefix=live' '--rev=' '--max-txn-ops=' '--dest-cert=file' '--dest-key=file' '--dest-cacert=file' '--dest-user=' '--dest-password=' '1=')
         ;;
     snapshot)
-        words=(save status verify restore hashkv drill inspect ls get diff put-back list prune)
+        words=(save status verify restore hashkv drill inspect ls get diff put-back list copy prune schedule)
         ;;
     'snapshot save')
         kinds=('1=live')
@@ -463,11 +463,29 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live' '2=live')
         ;;
     'snapshot list')
-        kinds=('1=directory')
+        flags=(--sudo-password-file --sudo-password-env)
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '1=directory')
+        ;;
+    'snapshot copy')
+        flags=(--sudo-password-file --sudo-password-env)
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=directory')
         ;;
     'snapshot prune')
-        flags=(--keep --within)
-        kinds=('--keep=' '--within=' '1=directory')
+        flags=(--keep --within --sudo-password-file --sudo-password-env)
+        kinds=('--keep=' '--within=' '--sudo-password-file=file' '--sudo-password-env=' '1=directory')
+        ;;
+    'snapshot schedule')
+        words=(status remove)
+        flags=(--file --sudo-password-file --sudo-password-env --every --keep --within --directory --upload --rclone-config --login-file --member)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--every=' '--keep=' '--within=' '--directory=' '--upload=' '--rclone-config=file' '--login-file=file' '--member=live' '1=live')
+        ;;
+    'snapshot schedule status')
+        flags=(--file --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
+    'snapshot schedule remove')
+        flags=(--file --sudo-password-file --sudo-password-env --member)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '1=live')
         ;;
     runbook)
         kinds=('1=')

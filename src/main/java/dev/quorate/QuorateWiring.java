@@ -65,7 +65,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new AccessFeature(shared),
                 clusters,
                 new UpgradeFeature(shared, snapshots::save),
-                new DoctorFeature(shared),
+                new DoctorFeature(shared, snapshots::last),
                 new TopFeature(
                         shared,
                         () -> jobs.running().stream().map(JobStatus::summary).toList()),

@@ -3,15 +3,33 @@ package dev.quorate.doctor;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.operation.ClusterChoice;
+import dev.quorate.operation.LastSnapshot;
+import dev.quorate.session.Sessions;
 import dev.quorate.time.Sleeper;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
-/** The command that finds problems of a running cluster. */
-public record DoctorFeature(SharedServices shared) implements Feature {
+/**
+ * The command that finds problems of a running cluster.
+ *
+ * @param snapshots finds the newest snapshot of a cluster
+ */
+public record DoctorFeature(SharedServices shared, Function<String, Optional<LastSnapshot>> snapshots)
+        implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
+        Sessions sessions = shared.sessions();
+        var hosts = new HostExamination(
+                sessions,
+                new ClusterChoice(shared.home(), sessions),
+                shared::clusterHosts,
+                shared::operations,
+                shared.clock());
+        var data = new DataExamination(sessions, shared.sizes(), snapshots);
         return List.of(new DoctorCommands(
-                new Examination(shared.sessions(), shared.connections(), shared.clock(), Sleeper.real())));
+                new Examination(sessions, shared.connections(), data, hosts, shared.clock(), Sleeper.real())));
     }
 }

@@ -1,5 +1,9 @@
 package dev.quorate.doctor;
 
+import dev.quorate.doctor.reading.DataReadings;
+import dev.quorate.doctor.reading.HostReadings;
+import dev.quorate.doctor.reading.LivingCluster;
+import dev.quorate.doctor.reading.MemberReadings;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.EtcdSettings.Timeouts;
@@ -26,25 +30,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Collects everything that the checks need from the members of the session's cluster. Changes nothing. */
-public final class Examination {
-
-    private final Sessions sessions;
-    private final Connections connections;
-    private final Clock clock;
-    private final Sleeper sleeper;
-
-    public Examination(Sessions sessions, Connections connections, Clock clock, Sleeper sleeper) {
-        this.sessions = sessions;
-        this.connections = connections;
-        this.clock = clock;
-        this.sleeper = sleeper;
-    }
+record Examination(
+        Sessions sessions,
+        Connections connections,
+        DataExamination data,
+        HostExamination hosts,
+        Clock clock,
+        Sleeper sleeper) {
 
     /**
-     * @param period time between the two readings of the metrics, from which rates are computed
+     * @param period minimum time between the two readings of the metrics, from which rates are computed
      * @throws OperatorException if no member reports the state of the cluster
      */
-    LivingCluster of(Duration period) throws InterruptedException {
+    LivingCluster of(Duration period, boolean withHosts) throws InterruptedException {
         Timeouts timeouts = sessions.current().etcd().timeouts();
         EtcdClient client = connections.client();
         ClusterState state = ClusterProbe.require(client, timeouts);
@@ -59,7 +57,9 @@ public final class Examination {
                 answers.of(endpoint -> client.at(endpoint).membership().list(false));
         Map<Endpoint, Optional<X509Certificate>> certificates = answers.of(client::serverCertificate);
         Map<Endpoint, Optional<String>> unready = answers.of(endpoint -> client.unready(endpoint, timeouts.dial()));
-        Optional<Boolean> authentication = authentication(client);
+        Optional<Boolean> authentication = state.quorum() ? authentication(client) : Optional.empty();
+        DataReadings ofData = data.read(client, state);
+        HostReadings ofHosts = withHosts ? hosts.read() : HostReadings.NONE;
         sleeper.sleep(period.minus(since(start)));
         Map<Endpoint, Metrics> after = answers.of(endpoint -> Metrics.parse(client.metrics(endpoint)));
         Duration length = since(start);
@@ -72,7 +72,12 @@ public final class Examination {
                         unready.getOrDefault(endpoint, Optional.empty())))
                 .orElseGet(() -> MemberReadings.of(member));
         return new LivingCluster(
-                state, state.members().stream().map(readings).toList(), authentication, clock.instant());
+                state,
+                state.members().stream().map(readings).toList(),
+                authentication,
+                clock.instant(),
+                ofData,
+                ofHosts);
     }
 
     /** Queries the members that respond, all at the same time. */

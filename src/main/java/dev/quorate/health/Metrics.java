@@ -90,6 +90,15 @@ public record Metrics(List<Sample> samples) {
         return samples.stream().filter(sample -> sample.name().equals(name)).toList();
     }
 
+    /** The values that {@code label} has in the samples of a metric, sorted. */
+    public List<String> labels(String name, String label) {
+        return of(name).stream()
+                .map(sample -> sample.label(label))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** The sum over all labels; empty if the member does not have the metric. */
     public Optional<Double> value(String name) {
         return of(name).stream().map(Sample::value).reduce(Double::sum);

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The metrics of one member at the beginning and at the end of a period, which show what happened in between. */
 public record MetricsPeriod(Metrics before, Metrics after, Duration length) {
@@ -46,6 +47,16 @@ public record MetricsPeriod(Metrics before, Metrics after, Duration length) {
         return slowest(rises(histogram, sample -> true, before), 1);
     }
 
+    /**
+     * Like {@link #slowest}, but at least the median of this period. A very slow disk completes too few operations for a
+     * percentile of the period, and they disappear among those since the member started. One slow operation is not enough.
+     */
+    public Optional<Double> slowestOrSustained(String histogram, Predicate<Sample> wanted) {
+        return Stream.of(slowest(histogram, wanted), percentile(rises(histogram, wanted, before), 2, 0.5))
+                .flatMap(Optional::stream)
+                .max(Double::compare);
+    }
+
     /** The number of observations up to each bound. */
     private TreeMap<Double, Double> rises(String histogram, Predicate<Sample> wanted, Metrics from) {
         TreeMap<Double, Double> buckets = new TreeMap<>();
@@ -64,15 +75,19 @@ public record MetricsPeriod(Metrics before, Metrics after, Duration length) {
         }
     }
 
+    private static Optional<Double> slowest(TreeMap<Double, Double> buckets, double enough) {
+        return percentile(buckets, enough, 0.99);
+    }
+
     /**
      * Computes the percentile like {@code histogram_quantile} in Prometheus: observations are spread evenly within a bucket,
      * and those above the highest bound count as that bound.
      */
-    private static Optional<Double> slowest(TreeMap<Double, Double> buckets, double enough) {
+    private static Optional<Double> percentile(TreeMap<Double, Double> buckets, double enough, double share) {
         if (buckets.isEmpty() || buckets.lastEntry().getValue() < enough) {
             return Optional.empty();
         }
-        double rank = 0.99 * buckets.lastEntry().getValue();
+        double rank = share * buckets.lastEntry().getValue();
         double lower = 0;
         double below = 0;
         for (Map.Entry<Double, Double> bucket : buckets.entrySet()) {

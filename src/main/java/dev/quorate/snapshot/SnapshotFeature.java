@@ -55,14 +55,15 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
         if (!Files.isDirectory(folder)) {
             return Optional.empty();
         }
-List<KeptSnapshot> snapshots = new LocalStorage(folder).snapshots(); return snapshots.stream().sorted(KeptSnapshot.NEWEST_FIRST).filter(SnapshotFeature::isUndamaged)
-                        .findFirst()
-                        .map(newest -> new LastSnapshot(
-                                newest.file(),
-                                newest.saved(),
-                                newest.manifest()
-                                        .map(SnapshotManifest::revision)
-                                        .orElse(0L)));
+        List<KeptSnapshot> snapshots = new LocalStorage(folder).snapshots();
+        return snapshots.stream()
+                .sorted(KeptSnapshot.NEWEST_FIRST)
+                .filter(SnapshotFeature::isUndamaged)
+                .findFirst()
+                .map(newest -> new LastSnapshot(
+                        newest.file(),
+                        newest.saved(),
+                        newest.manifest().map(SnapshotManifest::revision).orElse(0L)));
     }
 
     private SnapshotLocations locations(ClusterChoice choice) {
@@ -71,7 +72,6 @@ List<KeptSnapshot> snapshots = new LocalStorage(folder).snapshots(); return snap
                 choice,
                 settings -> shared.sshHosts().host(settings),
                 remote -> new RcloneStorage(shared.thisMachine(), remote, shared.home()));
-
     }
 
     private static boolean isUndamaged(KeptSnapshot snapshot) {

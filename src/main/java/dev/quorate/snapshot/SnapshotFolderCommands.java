@@ -47,9 +47,7 @@ public final class SnapshotFolderCommands implements CommandGroup {
     @Override
     public List<CommandSpec> commands() {
         return List.of(
-                CommandSpec.named("snapshot list", "Lists saved snapshots, the newest first")
-                        .example("snapshot list")
-                        .group(SnapshotCommands.GROUP)
+                command("snapshot list", "Lists saved snapshots, the newest first")
                         .details("""
                                 With what was known when each was saved. For those in the cluster's directory on this machine,
                                 other commands need only the name. MEMBER: is the directory of that member's schedule.
@@ -59,9 +57,8 @@ public final class SnapshotFolderCommands implements CommandGroup {
                                   snapshot list rclone:s3:backups/prod
                                 """)
                         .arguments(DIRECTORY)
-                        .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
                         .runs(this::list),
-                SnapshotCommands.command("snapshot copy", "Copies a snapshot to or from a host or S3, and verifies it")
+                command("snapshot copy", "Copies a snapshot to or from a host or S3, and verifies it")
                         .details("""
                                 The manifest is copied too, and no snapshot is overwritten. S3 and other storage need rclone on
                                 this machine, with a remote made by 'rclone config'.
@@ -73,10 +70,9 @@ public final class SnapshotFolderCommands implements CommandGroup {
                         .effect(Effect.WRITES)
                         .onProtected(OnProtected.RUNS)
                         .arguments(SOURCE, DIRECTORY)
-                        .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                        .longRunning()
                         .runs(this::copy),
-                CommandSpec.named("snapshot prune", "Deletes old snapshots, keeping the newest")
-                        .group(SnapshotCommands.GROUP)
+                command("snapshot prune", "Deletes old snapshots, keeping the newest")
                         .details("""
                                 Shows which, and asks. Only files that snapshot save wrote with their manifest are deleted.
 
@@ -86,8 +82,14 @@ public final class SnapshotFolderCommands implements CommandGroup {
                         .effect(Effect.DESTROYS)
                         .onProtected(OnProtected.RUNS)
                         .arguments(DIRECTORY)
-                        .flags(KEEP, WITHIN, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                        .flags(KEEP, WITHIN)
                         .runs(this::prune));
+    }
+
+    private static CommandSpec.Builder command(String words, String summary) {
+        return CommandSpec.named(words, summary)
+                .group(SnapshotCommands.GROUP)
+                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
     private void list(Invocation line) throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.quorate.space;
 
 import dev.quorate.etcd.Alarm;
 import dev.quorate.health.ClusterState;
+import dev.quorate.health.LeaseCount;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

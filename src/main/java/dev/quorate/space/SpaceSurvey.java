@@ -8,6 +8,7 @@ import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
+import dev.quorate.health.LeaseCount;
 import dev.quorate.health.LookTime;
 import dev.quorate.health.MemberQuotas;
 import dev.quorate.health.MemberState;
@@ -22,6 +23,8 @@ import java.util.function.Function;
 
 /** Finds out how full the databases of the session's cluster are, and what fills them. */
 final class SpaceSurvey {
+
+    private static final int LEASES_CHECKED = 500;
 
     private final Sessions sessions;
     private final Connections connections;
@@ -84,7 +87,7 @@ final class SpaceSurvey {
                 members(state),
                 silent,
                 permitted(KeySample::of).orElse(KeySample.NONE),
-                permitted(LeaseCount::of),
+                permitted(asked -> LeaseCount.of(asked, LEASES_CHECKED)),
                 Growth.of(sizes.of(state.clusterId())));
     }
 

@@ -2,6 +2,12 @@ package dev.quorate.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.doctor.check.DoctorChecks;
+import dev.quorate.doctor.reading.DataReadings;
+import dev.quorate.doctor.reading.HostReading;
+import dev.quorate.doctor.reading.HostReadings;
+import dev.quorate.doctor.reading.LivingCluster;
+import dev.quorate.doctor.reading.MemberReadings;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EndpointStatus;
 import dev.quorate.etcd.Member;
@@ -10,16 +16,24 @@ import dev.quorate.etcd.ResponseHeader;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.health.ClusterState;
+import dev.quorate.health.LeaseCount;
+import dev.quorate.health.MemberHashes;
 import dev.quorate.health.MemberState;
 import dev.quorate.health.Metrics;
 import dev.quorate.health.MetricsPeriod;
+import dev.quorate.health.SizeLog;
+import dev.quorate.operation.HostReply;
+import dev.quorate.plan.StepState;
+import dev.quorate.provision.schedule.ScheduleStatus;
 import dev.quorate.testing.etcd.MadeCertificate;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.junit.jupiter.api.Test;
@@ -36,6 +50,9 @@ class DoctorTest {
     private final List<MemberReadings> members = new ArrayList<>(Stream.of(1, 2, 3)
             .map(number -> readings(number, status(CLUSTER, 1000)))
             .toList());
+
+    private DataReadings data = new DataReadings(MemberHashes.NONE, Optional.empty(), List.of(), Optional.empty());
+    private HostReadings hosts = HostReadings.NONE;
 
     @Test
     void findsNothingWrongWithAHealthyCluster() {
@@ -120,13 +137,13 @@ class DoctorTest {
         etcd_disk_wal_fsync_duration_seconds    | 0.768 | warning etcd1: its disk takes up to 766 ms to sync its log, 10 ms are good
         etcd_disk_wal_fsync_duration_seconds    | 0.016 | note etcd1: its disk takes up to 16 ms to sync its log, 10 ms are good
         etcd_disk_backend_commit_duration_seconds | 0.512 | warning etcd1: its disk takes up to 511 ms to commit its database, 25 ms are good
-        etcd_network_peer_round_trip_time_seconds | 0.400 | warning etcd1: messages to other members and back take up to 399 ms
+        etcd_network_peer_round_trip_time_seconds | 0.400 | warning etcd1: messages to etcd2 and back take up to 399 ms
         """)
     void tellsOfSlowDisksAndNetworks(String histogram, double seconds, String finding) {
         members.set(0, readings(1, status(CLUSTER, 1000), """
-            %1$s_bucket{le="%2$s"} 0
-            %1$s_bucket{le="%3$s"} 100
-            %1$s_bucket{le="+Inf"} 100
+            %1$s_bucket{To="2",le="%2$s"} 0
+            %1$s_bucket{To="2",le="%3$s"} 100
+            %1$s_bucket{To="2",le="+Inf"} 100
             """.formatted(histogram, seconds * 0.8, seconds)));
 
         assertThat(findings()).containsExactly(finding);
@@ -151,8 +168,8 @@ class DoctorTest {
     void doesNotJudgeByAHandfulOfCalls() {
         members.set(0, readings(1, status(CLUSTER, 1000), """
             grpc_server_handled_total{grpc_method="Put",grpc_code="Unavailable"} 1
-            etcd_disk_wal_fsync_duration_seconds_bucket{le="8"} 3
-            etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} 3
+            etcd_disk_wal_fsync_duration_seconds_bucket{le="8"} 1
+            etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} 1
             """));
 
         assertThat(findings()).isEmpty();
@@ -182,11 +199,92 @@ class DoctorTest {
         assertThat(findings()).containsExactly(finding);
     }
 
+    @Test
+    void findsADiskThatBecameTooSlowForManyObservations() {
+        String page = """
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="0.001"} 100000
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="1"} 100000
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="2"} 10000""";
+        var period = new MetricsPeriod(Metrics.parse(page + 0), Metrics.parse(page + 2), Duration.ofSeconds(3));
+        members.set(
+                0,
+                new MemberReadings(
+                        members.getFirst().state(),
+                        Optional.of(period),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
+
+        assertThat(findings()).singleElement().asString().startsWith("blocker etcd1: its disk takes up to 1.5 s");
+    }
+
+    @Test
+    void findsDifferentDataUnusedLeasesAndAnOldSnapshot() {
+        Map<Endpoint, Integer> hashes = members.stream()
+                .collect(Collectors.toMap(
+                        member -> member.state().endpoint().orElseThrow(),
+                        member -> member.name().equals("etcd2") ? 1 : 2));
+        data = new DataReadings(
+                new MemberHashes(9, hashes),
+                Optional.of(new LeaseCount(4000, 50, 48)),
+                List.of(),
+                Optional.of(NOW.minus(Duration.ofDays(3))));
+
+        assertThat(findings())
+                .containsExactly(
+                        "blocker etcd2: its data at revision 9 differs from that of the majority",
+                        "warning the newest snapshot that was found is 3d old",
+                        "warning there are 4000 leases, 48 of the first 50 without keys");
+    }
+
+    @Test
+    void judgesGrowthByRecordedSizesRatherThanByABurst() {
+        members.set(
+                0,
+                readings(
+                        1,
+                        status(CLUSTER, 1000),
+                        "etcd_server_quota_backend_bytes 1e9\netcd_mvcc_db_total_size_in_use_in_bytes 1e7"));
+        assertThat(findings()).singleElement().asString().contains("is full in 16 minutes");
+
+        data = new DataReadings(
+                data.hashes(),
+                data.leases(),
+                List.of(new SizeLog.Entry(NOW.minusSeconds(3600), 1, 20_000, 15_000)),
+                data.lastSnapshot());
+
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void findsAFullDiskAndAnOverdueScheduleButNoRouteProblemToADeadMember() {
+        members.set(2, silent(3));
+        var schedule = new ScheduleStatus(
+                Duration.ofHours(1), "/backups", "", true, 3, Optional.of(Duration.ofHours(5)), "ok");
+        var host = new HostReading(
+                StepState.done(),
+                List.of("etcd3"),
+                Optional.of(20_000_000L),
+                List.of(),
+                Map.of(),
+                Optional.of(schedule));
+        hosts = new HostReadings(
+                true, List.of(new HostReply<>("etcd1", Optional.of(host), Optional.empty())), List.of());
+
+        assertThat(findings())
+                .filteredOn(finding -> finding.contains("etcd1"))
+                .containsExactly(
+                        "warning etcd1: only 20 MB are free on its disk, it needs 268 MB",
+                        "warning etcd1: snapshot schedule: the newest snapshot is 5h old");
+    }
+
     /** As severity, place and message; remedies are for people. */
     private List<String> findings() {
         ClusterState state = new ClusterState(
                 CLUSTER, members.stream().map(MemberReadings::state).toList(), Optional.empty());
-        return DoctorCommands.CHECKS.findings(new LivingCluster(state, members, Optional.of(true), NOW)).stream()
+        return DoctorChecks.all()
+                .findings(new LivingCluster(state, members, Optional.of(true), NOW, data, hosts))
+                .stream()
                 .peek(finding -> assertThat(finding.remedy()).isNotEmpty())
                 .map(finding -> finding.severity().word() + " "
                         + (finding.location().toString().isEmpty() ? "" : finding.location() + ": ")

@@ -9,6 +9,7 @@ import dev.quorate.etcd.KeyValue;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.health.ClusterState;
+import dev.quorate.health.LeaseCount;
 import dev.quorate.health.SizeLog;
 import dev.quorate.output.Compat;
 import dev.quorate.output.OutputFormat;

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** What one command reports about a host: one line for each fact, with its kind, what was asked and what was found. */
-record HostLook(List<Line> lines) {
+public record HostLook(List<Line> lines) {
 
     /** One line, such as {@code space /usr/local/bin 51200}. */
-    record Line(String kind, String asked, String found) {
+    public record Line(String kind, String asked, String found) {
         static Line parse(String text) {
             String[] parts = text.split(" ", 3);
             return new Line(parts[0], part(parts, 1), part(parts, 2).strip());
@@ -27,11 +27,11 @@ record HostLook(List<Line> lines) {
 
     private static final ShellScript SCRIPT = ShellScript.file("host-look", "inspect the host");
 
-    HostLook {
+    public HostLook {
         lines = List.copyOf(lines);
     }
 
-    static HostLook at(Host host, HostNeeds needs) throws InterruptedException {
+    public static HostLook at(Host host, HostNeeds needs) throws InterruptedException {
         return parse(host.run(command(needs)).orThrow().text());
     }
 
@@ -54,7 +54,7 @@ record HostLook(List<Line> lines) {
     }
 
     /** What was found about {@code asked}; empty if the host reported nothing. */
-    Optional<String> find(String kind, String asked) {
+    public Optional<String> find(String kind, String asked) {
         return lines.stream()
                 .filter(line -> line.kind().equals(kind) && line.asked().equals(asked))
                 .map(Line::found)

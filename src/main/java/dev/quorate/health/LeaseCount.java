@@ -1,4 +1,4 @@
-package dev.quorate.space;
+package dev.quorate.health;
 
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.Leases;
@@ -11,14 +11,13 @@ import java.util.List;
  * @param looked how many of them were checked
  * @param unused how many of the checked leases have no keys
  */
-record LeaseCount(int all, int looked, int unused) {
+public record LeaseCount(int all, int looked, int unused) {
 
-    private static final int MOST = 500;
-
-    static LeaseCount of(EtcdClient client) {
+    /** @param sample the maximum number of leases to check, each with a request */
+    public static LeaseCount of(EtcdClient client, int sample) {
         Leases leases = client.leases();
         List<Long> ids = leases.list().ids();
-        List<Long> some = ids.subList(0, Math.min(MOST, ids.size()));
+        List<Long> some = ids.subList(0, Math.min(sample, ids.size()));
         long unused = some.stream()
                 .map(id -> leases.timeToLive(id, true))
                 .filter(lease -> lease.ttl() >= 0 && lease.keys().isEmpty())
@@ -26,7 +25,7 @@ record LeaseCount(int all, int looked, int unused) {
         return new LeaseCount(ids.size(), some.size(), (int) unused);
     }
 
-    String text() {
+    public String text() {
         String of = looked < all ? " of the first " + looked : "";
         return "%d lease%s, %d%s without keys".formatted(all, all == 1 ? "" : "s", unused, of);
     }

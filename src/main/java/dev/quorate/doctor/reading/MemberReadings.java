@@ -1,4 +1,4 @@
-package dev.quorate.doctor;
+package dev.quorate.doctor.reading;
 
 import dev.quorate.etcd.EndpointStatus;
 import dev.quorate.etcd.MemberList;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param memberList the member list that this member itself has
  * @param unready why the member is not ready to serve clients although it responds
  */
-record MemberReadings(
+public record MemberReadings(
         MemberState state,
         Optional<MetricsPeriod> metrics,
         Optional<X509Certificate> certificate,
@@ -23,20 +23,20 @@ record MemberReadings(
         Optional<String> unready) {
 
     /** The readings of a member if only its state is known. */
-    static MemberReadings of(MemberState state) {
+    public static MemberReadings of(MemberState state) {
         return new MemberReadings(state, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    String name() {
+    public String name() {
         return state.name();
     }
 
-    Optional<EndpointStatus> status() {
+    public Optional<EndpointStatus> status() {
         return state.status();
     }
 
     /** Maximum size of its database in bytes, from its status since etcd 3.6, else from its metrics. */
-    Optional<Long> quota() {
+    public Optional<Long> quota() {
         return MemberQuotas.of(state, metrics.map(MetricsPeriod::after));
     }
 }

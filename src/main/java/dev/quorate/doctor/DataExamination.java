@@ -1,0 +1,51 @@
+package dev.quorate.doctor;
+
+import dev.quorate.doctor.reading.DataReadings;
+import dev.quorate.etcd.Endpoint;
+import dev.quorate.etcd.EndpointStatus;
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.health.ClusterState;
+import dev.quorate.health.LeaseCount;
+import dev.quorate.health.MemberHashes;
+import dev.quorate.health.MemberState;
+import dev.quorate.health.SizeLog;
+import dev.quorate.operation.LastSnapshot;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.Reply;
+import dev.quorate.session.Sessions;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Collects what the checks need to know about the data of the session's cluster. Changes nothing.
+ *
+ * @param snapshots finds the newest snapshot of a cluster on this machine
+ */
+record DataExamination(Sessions sessions, SizeLog sizes, Function<String, Optional<LastSnapshot>> snapshots) {
+
+    private static final int LEASES_CHECKED = 50;
+
+    DataReadings read(EtcdClient client, ClusterState state) throws InterruptedException {
+        Duration deadline = sessions.current().etcd().timeouts().command();
+        Map<Endpoint, EndpointStatus> members = new LinkedHashMap<>();
+        for (MemberState member : state.members()) {
+            member.endpoint().ifPresent(endpoint -> member.status().ifPresent(status -> members.put(endpoint, status)));
+        }
+        List<Endpoint> leader = state.leader().filter(MemberState::healthy).flatMap(MemberState::endpoint).stream()
+                .toList();
+        Optional<LeaseCount> leases =
+                EndpointQuery.ask(leader, deadline, endpoint -> LeaseCount.of(client.at(endpoint), LEASES_CHECKED))
+                        .stream()
+                        .findFirst()
+                        .flatMap(Reply::value);
+        return new DataReadings(
+                MemberHashes.of(client, members, deadline),
+                leases,
+                sizes.of(state.clusterId()),
+                sessions.current().cluster().flatMap(snapshots).map(LastSnapshot::saved));
+    }
+}

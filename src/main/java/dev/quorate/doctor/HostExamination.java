@@ -1,0 +1,124 @@
+package dev.quorate.doctor;
+
+import dev.quorate.doctor.reading.HostReading;
+import dev.quorate.doctor.reading.HostReadings;
+import dev.quorate.operation.ClusterChoice;
+import dev.quorate.operation.ClusterHosts;
+import dev.quorate.operation.HostReply;
+import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.OperationRunner;
+import dev.quorate.plan.StepOutcome;
+import dev.quorate.plan.StepState;
+import dev.quorate.provision.node.HostNeeds;
+import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.schedule.ScheduleStatus;
+import dev.quorate.provision.step.host.CheckClocks;
+import dev.quorate.provision.step.host.HostLook;
+import dev.quorate.remote.ShellCommand;
+import dev.quorate.remote.ShellScript;
+import dev.quorate.session.Sessions;
+import dev.quorate.spec.ClusterCertificates;
+import dev.quorate.spec.ServiceSpec;
+import dev.quorate.x509.PemFiles;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Collects what the checks need from the hosts of the session's cluster. Changes nothing. */
+record HostExamination(
+        Sessions sessions,
+        ClusterChoice choice,
+        Supplier<ClusterHosts> hosts,
+        Supplier<OperationRunner> operations,
+        Clock clock) {
+
+    private static final ShellScript FORCE_FLAG = ShellScript.file("find-force-flag", "search the configuration");
+
+    /**
+     * Inspects the hosts, if the cluster in use has a cluster file.
+     *
+     * @throws OperatorException if that file has errors
+     */
+    HostReadings read() throws InterruptedException {
+        if (sessions.current().cluster().filter(choice.files()::has).isEmpty()) {
+            return HostReadings.NONE;
+        }
+        KnownCluster cluster = choice.current();
+        List<HostReply<HostReading>> replies = HostReply.fromAll(hosts.get(), cluster, this::read);
+        Set<String> reached = replies.stream()
+                .filter(reply -> reply.value().isPresent())
+                .map(HostReply::member)
+                .collect(Collectors.toSet());
+        List<StepOutcome> drift = reached.isEmpty()
+                ? List.of()
+                : operations
+                        .get()
+                        .preview(cluster, new HostFileComparison(reached))
+                        .outcomes();
+        return new HostReadings(cluster.spec().service().onHosts(), replies, drift);
+    }
+
+    /** Reads the clock after another command, so that the time to connect does not hide a difference. */
+    private HostReading read(NodeLayout layout) throws InterruptedException {
+        Path data = layout.node().dataDirectory();
+        int port = layout.spec().configuration().ports().peer();
+        List<HostNeeds.Neighbour> peers = layout.needs().neighbours().stream()
+                .filter(peer -> !peer.member().equals(layout.member().name()))
+                .map(peer -> new HostNeeds.Neighbour(peer.member(), List.of(), peer.address(), List.of(port)))
+                .toList();
+        HostLook look = HostLook.at(
+                layout.host(),
+                new HostNeeds(
+                        false,
+                        List.of(new HostNeeds.Room(data, 0, false)),
+                        peers,
+                        Optional.empty(),
+                        Optional.empty(),
+                        ""));
+        List<String> unreachable = peers.stream()
+                .filter(peer -> look.find("reach", peer.address() + "/" + port)
+                        .filter("open"::equals)
+                        .isEmpty())
+                .map(HostNeeds.Neighbour::member)
+                .toList();
+        Optional<Long> free = look.find("space", data.toString())
+                .filter(text -> text.matches("\\d{1,12}"))
+                .map(megabytes -> Long.parseLong(megabytes) << 20);
+        StepState time = new CheckClocks(layout.spec().name(), List.of(layout.host()), clock).inspect();
+        return new HostReading(
+                time, unreachable, free, forceFlagFiles(layout), certificates(layout), ScheduleStatus.of(layout));
+    }
+
+    private static List<String> forceFlagFiles(NodeLayout layout) throws InterruptedException {
+        ServiceSpec service = layout.spec().service();
+        ShellCommand search = FORCE_FLAG.reads(
+                service.onHosts() ? service.unit() : "",
+                service.file(),
+                layout.node().configuration().file());
+        return layout.host().run(search).orThrow().text().lines().toList();
+    }
+
+    private static Map<Path, X509Certificate> certificates(NodeLayout layout) throws InterruptedException {
+        ClusterCertificates paths = new ClusterCertificates(layout.spec());
+        Map<Path, X509Certificate> found = new LinkedHashMap<>();
+        for (Path file : List.of(
+                paths.authority(),
+                paths.server(layout.member()).certificate(),
+                paths.peer(layout.member()).certificate())) {
+            layout.host()
+                    .files()
+                    .present(file)
+                    .flatMap(present -> PemFiles.chain(present.content()))
+                    .ifPresent(chain ->
+                            found.put(file, chain.certificates().getFirst().x509()));
+        }
+        return found;
+    }
+}

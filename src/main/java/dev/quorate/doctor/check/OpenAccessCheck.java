@@ -1,0 +1,22 @@
+package dev.quorate.doctor.check;
+
+import dev.quorate.doctor.reading.LivingCluster;
+import dev.quorate.finding.Findings;
+
+/** Finds client ports that serve other machines without TLS. */
+final class OpenAccessCheck implements DoctorCheck {
+
+    @Override
+    public void check(LivingCluster cluster, Findings findings) {
+        boolean reachable = cluster.state().members().stream()
+                .flatMap(member -> member.member().clientUrls().stream())
+                .anyMatch(url -> url.startsWith("http://") && !url.matches("http://(localhost|127\\.|\\[::1]).*"));
+        if (reachable && cluster.authentication().filter(on -> !on).isPresent()) {
+            findings.warning(
+                    "anybody who reaches the client port can read and change everything",
+                    "serve TLS with client certificates, or auth enable");
+        } else if (reachable) {
+            findings.warning("passwords and data cross the network unencrypted", "serve clients with TLS");
+        }
+    }
+}
