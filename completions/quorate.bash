@@ -471,8 +471,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=directory')
         ;;
     'snapshot prune')
-        flags=(--keep --within --sudo-password-file --sudo-password-env)
-        kinds=('--keep=' '--within=' '--sudo-password-file=file' '--sudo-password-env=' '1=directory')
+        flags=(--sudo-password-file --sudo-password-env --keep --within)
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--keep=' '--within=' '1=directory')
         ;;
     'snapshot schedule')
         words=(status remove)
