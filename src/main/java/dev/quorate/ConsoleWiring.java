@@ -159,7 +159,7 @@ final class ConsoleWiring {
     }
 
     private SecretReferences secrets() {
-        return SecretReferences.in(shared.environment());
+        return SecretReferences.in(shared.environment()).asking(questions);
     }
 
     ScriptReader scriptReader() {

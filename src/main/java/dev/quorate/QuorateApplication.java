@@ -137,7 +137,9 @@ public final class QuorateApplication {
     }
 
     private int withoutCommand(ParsedLine given) throws Exception {
-        ParsedLine start = SecretReferences.in(launch.environment()).resolved(given);
+        ParsedLine start = SecretReferences.in(launch.environment())
+                .asking(console.questions())
+                .resolved(given);
         if (start.get(StartOptions.VERSION)) {
             launch.streams().out().write(("quorate " + VersionCommands.own() + "\n").getBytes(StandardCharsets.UTF_8));
             launch.streams().out().flush();

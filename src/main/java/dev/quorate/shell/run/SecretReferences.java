@@ -6,39 +6,67 @@ import dev.quorate.command.Secrecy;
 import dev.quorate.command.ValueType;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.output.Visible;
 import dev.quorate.passphrase.SecretFile;
 import dev.quorate.session.SettingName;
 import dev.quorate.session.SettingValues;
 import dev.quorate.shell.line.ParsedLine;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
- * Reads the secrets that a line only refers to, by {@code @env:NAME} or {@code @file:PATH}. Only values that their command
+ * Reads the secrets that a line only refers to, by {@code @env:NAME}, {@code @file:PATH} or {@code @ask:QUESTION}.
+ * Only values that their command
  * declares as secret can be references, so that a key or a value is never replaced.
  *
  * @param files reads the secret in a file
+ * @param person whether there is an operator to ask
+ * @param answers asks the operator a question
  */
-public record SecretReferences(Map<String, String> environment, Function<Path, String> files) {
+public record SecretReferences(
+        Map<String, String> environment,
+        Function<Path, String> files,
+        BooleanSupplier person,
+        UnaryOperator<String> answers) {
 
     public static SecretReferences in(Map<String, String> environment) {
-        return new SecretReferences(environment, file -> new String(SecretFile.firstLine("secret", file)));
+        return new SecretReferences(
+                environment, file -> new String(SecretFile.firstLine("secret", file)), () -> false, question -> "");
+    }
+
+    /** The same, with an operator to ask. */
+    public SecretReferences asking(Questions questions) {
+        return new SecretReferences(
+                environment,
+                files,
+                questions::person,
+                question -> new String(questions.readSecret(Visible.line(question) + ": ")));
     }
 
     /**
-     * Checks the variables that {@code line} refers to. Files are read only when it runs.
+     * Checks the variables that {@code line} refers to. Files are read and questions asked only when it runs.
      *
-     * @throws OperatorException if one is not set
+     * @throws OperatorException if one is not set, or a question cannot be asked
      */
     public void check(ParsedLine line) {
-        new SecretReferences(environment, file -> "").resolved(line);
+        new SecretReferences(environment, file -> "", person, question -> "").resolved(line);
     }
 
     /** The same line, with secrets in place of the references. */
     public ParsedLine resolved(ParsedLine line) {
+        // A global option is both a flag and a setting, but its question is asked once.
+        Map<String, String> given = new HashMap<>();
+        return new SecretReferences(environment, files, person, question -> given.computeIfAbsent(question, answers))
+                .replaced(line);
+    }
+
+    private ParsedLine replaced(ParsedLine line) {
         Map<Flag<?>, Object> flags = new LinkedHashMap<>(line.flags());
         flags.replaceAll((flag, value) -> value(flag.type(), value));
         Map<Argument<?>, Object> arguments = new LinkedHashMap<>(line.arguments());
@@ -70,7 +98,20 @@ public record SecretReferences(Map<String, String> environment, Function<Path, S
         return word.substring(0, begin) + secret(word.substring(begin));
     }
 
+    private String asked(String word) {
+        if (!person.getAsBoolean()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    word + " needs a terminal to ask on",
+                    "use @env:NAME or @file:PATH instead");
+        }
+        return answers.apply(word.substring(Secrecy.ASKED.length()));
+    }
+
     private String secret(String word) {
+        if (word.startsWith(Secrecy.ASKED)) {
+            return asked(word);
+        }
         if (word.startsWith(Secrecy.FROM_FILE)) {
             return files.apply(Path.of(word.substring(Secrecy.FROM_FILE.length())));
         }

@@ -6,11 +6,16 @@ import dev.quorate.command.Argument;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.Flag;
 import dev.quorate.command.ValueTypes;
+import dev.quorate.session.SettingName;
+import dev.quorate.shell.line.BindException;
+import dev.quorate.shell.line.ParsedLine;
+import dev.quorate.shell.line.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,5 +74,28 @@ class SecretReferencesTest {
         assertThat(shell.text("enrol ann:@env:PW --new-secret @file:/run/pw"))
                 .isEqualTo("enrol ann:@env:PW --new-secret @file:/run/pw");
         assertThat(shell.text("enrol ann:pw --new-secret s3cret")).isEqualTo("enrol ann:*** --new-secret ***");
+    }
+
+    @Test
+    void asksOnceForEachSecretAndNotWhileALineIsChecked() throws BindException {
+        SecretReferences secrets = SecretReferences.in(Map.of())
+                .asking(streams.answering("first", "second").streams().questions());
+        ParsedLine line =
+                shell.binder.bind(SourceText.ofArguments(List.of("enrol", "ann:@ask:New", "--user", "root:@ask:Root")));
+
+        secrets.check(line);
+        ParsedLine resolved = secrets.resolved(line);
+
+        assertThat(streams.asked()).containsExactly("Root: ", "New: ");
+        assertThat(resolved.settings().find(SettingName.USER)).contains("root:first");
+        assertThat(resolved.get(LOGIN)).isEqualTo("ann:second");
+    }
+
+    @Test
+    void refusesAQuestionWithoutATerminalBeforeAScriptRuns() throws IOException {
+        shell.run("run " + Files.writeString(home.resolve("a.q"), "get a\nenrol ann:@ask:Password"), streams);
+
+        assertThat(shell.commands.ran).isEmpty();
+        assertThat(streams.error().getFirst()).contains(":2:1: @ask:Password needs a terminal");
     }
 }
