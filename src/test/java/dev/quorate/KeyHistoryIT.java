@@ -3,12 +3,18 @@ package dev.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program.Result;
+import dev.quorate.files.PrivateFiles;
 import dev.quorate.output.RawText;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -194,6 +200,74 @@ class KeyHistoryIT {
         assertThat(run("kv", "diff", "--rev=0", "/a").status()).isEqualTo(128);
         assertThat(run("kv", "revert", "--last").error().getFirst())
                 .contains("no write to this cluster was made from this machine");
+    }
+
+    @Test
+    void undoesAMassDeletionAfterACompaction() throws IOException {
+        try (EtcdCluster own = EtcdCluster.of(EtcdBinaries.V3_7).start()) {
+            Program program = new Program(home)
+                    .with("ETCDCTL_ENDPOINTS", own.endpoints().getFirst().text());
+            program.run(
+                    "-c",
+                    IntStream.range(0, 99)
+                                    .mapToObj(each -> "put $'/m/\\xff " + each + "' $'a\\n\\x00'\n")
+                                    .collect(Collectors.joining())
+                            + "put /m/empty ''");
+            String before = program.run("get", "/m/", "--prefix", "--hex").output();
+
+            String note = program.run("del", "/m/", "--prefix").error().getFirst();
+            Path file = Path.of(note.substring(note.lastIndexOf(' ') + 1));
+            assertThat(program.run("compaction", "102").status()).isZero();
+
+            assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PrivateFiles.PERMISSIONS);
+            assertThat(program.run("kv", "revert", "--last", "--yes").output()).isEqualTo("100 keys changed\n");
+            assertThat(program.run("del", "/m/", "--prefix", "--no-undo-file").error())
+                    .isEmpty();
+            Path cut = Files.write(
+                    home.resolve("cut"), Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 1));
+            assertThat(program.run("kv", "revert", "--undo-file=" + cut, "--yes")
+                            .status())
+                    .isEqualTo(3);
+            assertThat(program.run("kv", "revert", "--undo-file=" + file, "--yes")
+                            .output())
+                    .isEqualTo("100 keys changed\n");
+            assertThat(program.run("get", "/m/", "--prefix", "--hex").output()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void offersTheWayBackOnceAtATerminal() {
+        Result typed = new Program(home)
+                .atTerminal()
+                .with("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text())
+                .run(
+                        "-c",
+                        "put /offer/new 1; put /offer/a 1; put /offer/a 2; put /offer/a 3; del /offer/none; del /offer/a; del /offer/new");
+
+        assertThat(typed.error())
+                .containsExactly(
+                        "replaced a value; to undo: kv revert --last; to see it: kv history /offer/a",
+                        "to undo: kv revert --last");
+        assertThat(run("-c", "put /offer/a 1; put /offer/a 2; del /offer/a").error())
+                .isEmpty();
+    }
+
+    @Test
+    void storesAFileOnlyIfItsPathIsTypedWithoutQuotes() throws IOException {
+        String file = Files.writeString(home.resolve("value"), "content").toString();
+
+        run(
+                "-c",
+                "put /file/1 @%1$s; put /file/2 '@%1$s'; let v = '@%1$s'; put /file/3 $v; put /file/4 @ann"
+                        .formatted(file));
+        Result fromAShell = run("put", "/file/5", "@" + file);
+        run("put", "/file/6", "--from-file", file);
+        Result missing = run("-c", "put /file/7 @./no-such-file");
+
+        assertThat(values("/file/").lines())
+                .containsExactly("content", "@" + file, "@" + file, "@ann", "@" + file, "content");
+        assertThat(fromAShell.error().getFirst()).endsWith("--from-file " + file);
+        assertThat(missing.status()).isEqualTo(6);
     }
 
     private String values(String prefix) {

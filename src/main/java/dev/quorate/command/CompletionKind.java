@@ -5,6 +5,8 @@ public enum CompletionKind {
     NOTHING,
     CHOICE,
     KEY,
+    /** The present value of the key before it. */
+    VALUE,
     MEMBER,
     ENDPOINT,
     CONTEXT,

@@ -12,6 +12,14 @@ public interface Values {
 
     <T> T get(Flag<T> flag);
 
+    /**
+     * Whether the last argument was typed in the console or a script, without quotes and variables. Never true for arguments of the
+     * process, whose quotes a shell has removed.
+     */
+    default boolean endsWithBareWord() {
+        return false;
+    }
+
     /** Whether the flag is given on the line. */
     boolean given(Flag<?> flag);
 

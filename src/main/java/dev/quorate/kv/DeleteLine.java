@@ -13,18 +13,27 @@ import dev.quorate.output.Quoting;
 /** The arguments and flags of {@code del}. */
 final class DeleteLine {
 
+    static final String RANGE_NOTE =
+            "deleting the range from the first key up to the second, which is kept; --range confirms that this is meant";
+
     private static final KeyRanges RANGES = KeyRanges.named("delete");
     private static final Flag<Boolean> PREVIOUS = Flag.bool("prev-kv", "return the deleted key-value pairs");
     private static final Flag<Boolean> RANGE = Flag.bool("range", "delete the range from the key to the range end");
+
+    static final Flag<Boolean> NO_UNDO_FILE = Flag.bool("no-undo-file", "do not copy the deleted keys to this machine");
 
     private DeleteLine() {}
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("del", "Deletes a key or a range of keys")
+                .details("""
+                        kv revert --last undoes it. If 100 keys or more are deleted, they are also copied to an undo file \
+                        on this machine, which still works after a compaction. The newest 10 of these files are kept.
+                        """)
                 .example("del /app/limit")
                 .example("del /app/ --prefix")
                 .arguments(RANGES.key(), RANGES.end())
-                .flags(RANGES.prefix(), RANGES.fromKey(), RANGE, PREVIOUS)
+                .flags(RANGES.prefix(), RANGES.fromKey(), RANGE, PREVIOUS, NO_UNDO_FILE)
                 .effect(Effect.DESTROYS, DeleteLine::effect)
                 .onProtected(DeleteLine::onProtected)
                 .inScripts(line -> requireRangeSaid(line, line.assumeYes()));

@@ -29,6 +29,7 @@ public final class KvCommands implements CommandGroup {
     private final Connections connections;
     private final UndoJournal journal;
     private final DeletionGuard deletions;
+    private final UndoOffers offers;
     private final Compaction compaction;
     private final DivergenceGuard divergence;
 
@@ -39,6 +40,7 @@ public final class KvCommands implements CommandGroup {
     public KvCommands(Connections connections, Sessions sessions, SizeLog sizes, UndoJournal journal) {
         this.connections = connections;
         this.journal = journal;
+        this.offers = new UndoOffers(connections, journal);
         this.deletions = new DeletionGuard(connections, sessions);
         this.compaction = new Compaction(connections, sessions, sizes);
         this.divergence = new DivergenceGuard(connections, sessions);
@@ -88,6 +90,8 @@ public final class KvCommands implements CommandGroup {
         }
         PutResponse response = connections.client().keys().put(request);
         line.print(new PutView(journal.recorded(response, request), line.hex()));
+        PutLine.remark(line).ifPresent(line::note);
+        offers.afterPut(line, request.key());
     }
 
     private long lease(long ttl, Invocation line) {
@@ -98,9 +102,7 @@ public final class KvCommands implements CommandGroup {
 
     private void delete(Invocation line) {
         if (DeleteLine.rangeUnsaid(line)) {
-            line.note(
-                    "deleting the range from the first key up to the second, which is kept; --range confirms that this"
-                            + " is meant");
+            line.note(DeleteLine.RANGE_NOTE);
         }
         DeleteRequest request = DeleteLine.request(line);
         if (line.dryRun()) {
@@ -109,7 +111,8 @@ public final class KvCommands implements CommandGroup {
         }
         deletions.before(line, request.range());
         DeleteResponse response = connections.client().keys().delete(request);
-        line.print(new DeleteView(journal.recorded(response, request), line.hex()));
+        offers.afterDelete(line, request.range(), journal.recorded(response, request));
+        line.print(new DeleteView(response, line.hex()));
     }
 
     private void transact(Invocation line) throws InterruptedException {

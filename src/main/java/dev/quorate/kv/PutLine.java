@@ -2,16 +2,21 @@ package dev.quorate.kv;
 
 import dev.quorate.command.Argument;
 import dev.quorate.command.CommandSpec;
+import dev.quorate.command.CompletionKind;
 import dev.quorate.command.Flag;
+import dev.quorate.command.ValueFile;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.command.Values;
 import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.PutRequest;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.output.Quoting;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -19,8 +24,12 @@ import java.util.function.Supplier;
 final class PutLine {
 
     private static final Argument<String> KEY = Argument.required("key", ValueTypes.KEY, "the key to write");
-    private static final Argument<Optional<String>> VALUE =
-            Argument.optional("value", ValueTypes.DATA, "its value; read from standard input where missing");
+    private static final Argument<Optional<String>> VALUE = Argument.optional(
+            "value",
+            ValueTypes.DATA.completing(CompletionKind.VALUE),
+            "its value, or @./FILE; read from standard input where missing");
+    private static final Flag<Optional<String>> FILE =
+            Flag.optional("from-file", ValueTypes.FILE, "file whose content is the value");
     private static final Flag<Long> LEASE =
             Flag.value("lease", ValueTypes.LEASE, 0L, "lease ID (hexadecimal) to attach to the key");
     private static final Flag<Long> TTL =
@@ -36,10 +45,16 @@ final class PutLine {
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("put", "Puts a key into the store")
+                .details("""
+                        In the console and in scripts, a path after @ stores the content of that file. It must begin with \
+                        ./, ../, ~/ or / and have no quotes; any other value is stored as it is. From a shell, use \
+                        --from-file. Tab after the key offers its present value.
+                        """)
                 .example("put /app/limit 100")
+                .example("put /app/config @./config.json")
                 .example("put /app/session ann --ttl 60")
                 .arguments(KEY, VALUE)
-                .flags(LEASE, TTL, PREVIOUS, IGNORE_VALUE, IGNORE_LEASE)
+                .flags(FILE, LEASE, TTL, PREVIOUS, IGNORE_VALUE, IGNORE_LEASE)
                 .readsInput();
     }
 
@@ -63,6 +78,8 @@ final class PutLine {
 
     private static Bytes value(Values line, Supplier<Bytes> input) {
         Optional<String> word = line.get(VALUE);
+        Contradiction.refuseBoth(line.given(FILE), "--from-file", word.isPresent(), "a value");
+        Contradiction.refuseBoth(line.given(FILE), "--from-file", line.get(IGNORE_VALUE), "--ignore-value");
         if (line.get(IGNORE_VALUE)) {
             if (word.isPresent()) {
                 throw OperatorException.of(
@@ -72,7 +89,24 @@ final class PutLine {
             }
             return Bytes.EMPTY;
         }
-        return word.map(Bytes::of).orElseGet(() -> notEmpty(input.get()));
+        return file(line)
+                .map(ValueFile::read)
+                .map(Bytes::wrap)
+                .or(() -> word.map(Bytes::of))
+                .orElseGet(() -> notEmpty(input.get()));
+    }
+
+    private static Optional<Path> file(Values line) {
+        return line.get(FILE).map(Path::of).or(() -> line.get(VALUE).flatMap(word -> ValueFile.named(word, line)));
+    }
+
+    /** A note for a value that is stored as it is, though it looks as if a file was meant. */
+    static Optional<String> remark(Values line) {
+        return line.get(VALUE)
+                .filter(word -> word.startsWith("@") && file(line).isEmpty())
+                .map(word -> word.substring(1))
+                .filter(name -> new File(name).isFile())
+                .map(name -> "the text was stored, not the file; for its content, use --from-file " + Quoting.of(name));
     }
 
     private static Bytes notEmpty(Bytes value) {

@@ -16,8 +16,10 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.session.Connections;
 import dev.quorate.undo.KeyChanges;
 import dev.quorate.undo.KeyRestore;
+import dev.quorate.undo.UndoFile;
 import dev.quorate.undo.UndoJournal;
 import dev.quorate.undo.WriteSpan;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,6 +34,9 @@ final class Reversion {
             ValueTypes.DECIMAL.named("revision").completing(CompletionKind.REVISION),
             "the revision that has what the keys are to be again");
     private static final Flag<Boolean> LAST = Flag.bool("last", "undo what the last line from this machine wrote");
+
+    private static final Flag<Optional<String>> FILE =
+            Flag.optional("undo-file", ValueTypes.FILE, "restore the keys in an undo file of del");
 
     private final Connections connections;
     private final UndoJournal journal;
@@ -54,19 +59,20 @@ final class Reversion {
                         long as etcd has the revision before it. A second time, it takes that back.
                         """)
                 .arguments(KEY)
-                .flags(PREFIX, REVISION, LAST)
+                .flags(PREFIX, REVISION, LAST, FILE)
                 .effect(Effect.DESTROYS)
                 .inScripts(Reversion::requireWhole);
     }
 
-    /** Requires either {@code --last} alone, or a key and a revision. */
+    /** Requires either {@code --last} or {@code --undo-file} alone, or a key and a revision. */
     private static void requireWhole(Values line) {
         boolean named = line.get(KEY).isPresent() && line.get(REVISION).isPresent();
         boolean anyNamed = line.get(KEY).isPresent() || line.get(REVISION).isPresent() || line.get(PREFIX);
-        if (line.get(LAST) ? anyNamed : !named) {
+        Contradiction.refuseBoth(line.get(LAST), "--last", line.given(FILE), "--undo-file");
+        if (line.get(LAST) || line.given(FILE) ? anyNamed : !named) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
-                    "kv revert needs a key and --rev, or --last alone",
+                    "kv revert needs a key and --rev, or --last or --undo-file alone",
                     "kv history KEY shows the revisions of a key");
         }
         line.get(REVISION).ifPresent(RevisionPair::requireRevision);
@@ -80,6 +86,9 @@ final class Reversion {
     }
 
     private static KeyChanges.Source earlier(Invocation line, Keys keys) {
+        if (line.given(FILE)) {
+            return new UndoFile(Path.of(line.get(FILE).orElseThrow())).restored(keys);
+        }
         Bytes key = Bytes.of(line.get(KEY).orElseThrow());
         KeyRange range = line.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key);
         long revision = line.get(REVISION).orElseThrow();
@@ -94,6 +103,10 @@ final class Reversion {
                     ExitCode.MISSING,
                     "no write to this cluster was made from this machine",
                     "kv history KEY shows the revisions of a key, kv revert KEY --rev N goes back to one");
+        }
+        UndoFile file = journal.deleted(cluster, writes.getFirst().revision());
+        if (writes.size() == 1 && file.holds(writes.getFirst().range())) {
+            return List.of(file.undone());
         }
         return WriteSpan.of(writes).stream().map(span -> span.undone(keys)).toList();
     }

@@ -115,6 +115,11 @@ public final class UndoJournal {
         return response;
     }
 
+    /** Where the keys that were deleted at {@code revision} are kept, if they are. */
+    public UndoFile deleted(long cluster, long revision) {
+        return UndoFile.in(file(cluster).resolveSibling("deleted"), cluster, revision);
+    }
+
     Entry begin() {
         return new Entry();
     }

@@ -56,6 +56,7 @@ public final class ClusterSources {
     public List<CompletionSource> all() {
         return List.of(
                 new KeySource(connections, lookups, knownKeys),
+                new PresentValueSource(sessions, connections, lookups),
                 new Named(CompletionKind.MEMBER, typed -> membersOrTheirNames()),
                 new Named(CompletionKind.LEASE, typed -> fromCluster("leases", ClusterSources::leases)),
                 new Named(CompletionKind.REVISION, typed -> fromCluster("revision", ClusterSources::newestRevision)),

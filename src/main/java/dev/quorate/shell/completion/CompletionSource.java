@@ -15,4 +15,9 @@ public interface CompletionSource {
 
     /** Starts in the background what the first proposal would otherwise wait for. Called at every prompt. */
     default void prepare() {}
+
+    /** Like {@link #propose(String)}, for a word that follows the argument {@code before}. */
+    default Proposals proposeAfter(String before, String typed) {
+        return propose(typed);
+    }
 }

@@ -4,10 +4,12 @@ import dev.quorate.command.CompletionKind;
 import dev.quorate.command.Flag;
 import dev.quorate.command.ValueType;
 import dev.quorate.session.NamedMembers;
+import dev.quorate.shell.line.BindException;
 import dev.quorate.shell.line.Binder;
 import dev.quorate.shell.line.CommandNode;
 import dev.quorate.shell.line.Expectation;
 import dev.quorate.shell.line.GlobalOptions;
+import dev.quorate.shell.line.SourceText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -45,7 +47,7 @@ public final class LineCompletion {
         }
         List<Proposal> found = new ArrayList<>(commandWords(expected.commandWords()));
         Proposals words = expected.argument()
-                .map(argument -> words(argument.type(), line.typed()))
+                .map(argument -> argument(argument.type(), line))
                 .map(proposals -> flagsMayFollow ? withoutFlags(proposals) : proposals)
                 .orElse(Proposals.NONE);
         found.addAll(words.list());
@@ -55,6 +57,23 @@ public final class LineCompletion {
                     : Proposals.all(ownFlags(expected));
         }
         return words.with(found).startingWith(line.typed());
+    }
+
+    private Proposals argument(ValueType<?> type, TypedLine line) {
+        CompletionSource source = sources.get(type.completes());
+        if (source == null || type.completes() != CompletionKind.VALUE) {
+            return words(type, line.typed());
+        }
+        try {
+            return source.proposeAfter(
+                    binder.bind(SourceText.NONE.saying(line.before()))
+                            .positionals()
+                            .getLast()
+                            .text(),
+                    line.typed());
+        } catch (BindException _) {
+            return Proposals.NONE;
+        }
     }
 
     private static List<Proposal> commandWords(Collection<CommandNode> nodes) {

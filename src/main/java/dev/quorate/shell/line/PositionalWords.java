@@ -4,9 +4,17 @@ import dev.quorate.command.Values;
 import java.util.List;
 
 /** A bound line that keeps the words of its arguments, for a command to which their quotes matter. */
-public interface PositionalWords {
+public interface PositionalWords extends Values {
 
     List<Word> positionals();
+
+    /** An argument that was read from a line never begins at 0; one that was given whole always does. */
+    @Override
+    default boolean endsWithBareWord() {
+        return !positionals().isEmpty()
+                && !positionals().getLast().quoted()
+                && positionals().getLast().start() > 0;
+    }
 
     /** The words of {@code line}, which was bound by the {@link Binder}. */
     static List<Word> of(Values line) {

@@ -2,9 +2,11 @@ package dev.quorate.shell.completion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.Catalogs;
 import dev.quorate.command.CompletionKind;
 import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.EtcdClient;
+import dev.quorate.etcd.Keys;
 import dev.quorate.etcd.Operation;
 import dev.quorate.etcd.PutRequest;
 import dev.quorate.etcd.TxnRequest;
@@ -14,6 +16,7 @@ import dev.quorate.session.ContextStore;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
+import dev.quorate.shell.line.Binder;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import java.nio.file.Path;
@@ -88,6 +91,29 @@ class ClusterSourcesIT {
     void descendsWhereThereIsNoChoice() throws Exception {
         assertThat(eventually(CompletionKind.KEY, ""))
                 .containsExactly("/registry/poddisruptionbudgets/", "/registry/pods/", "/registry/services/");
+    }
+
+    @Test
+    void offersThePresentValueUnlessItIsSecret() {
+        Sessions sessions = new Sessions(new Session(Optional.empty(), etcd.settings(), Session.Options.DEFAULT));
+        var source = new PresentValueSource(
+                sessions, connections, new Lookups(sessions, Clock.systemUTC(), Duration.ofSeconds(30)));
+        var completion = new LineCompletion(new Binder(Catalogs.real(home)), List.of(source));
+        Keys keys = connections.client().keys();
+        keys.put(PutRequest.of(Bytes.of("/registry/services/token"), Bytes.of("hunter2")));
+
+        for (String value : List.of("one value", "the next")) {
+            keys.put(PutRequest.of(Bytes.of("/registry/services/x"), Bytes.of(value)));
+            assertThat(completion
+                            .propose(TypedLine.of("put /registry/services/x --prev-kv ")
+                                    .orElseThrow())
+                            .list())
+                    .extracting(Proposal::value)
+                    .containsExactly(value);
+        }
+        assertThat(source.proposeAfter("/registry/services/token", "").list()).isEmpty();
+        assertThat(source.proposeAfter("/registry/poddisruptionbudgets/x", "").list())
+                .isEmpty();
     }
 
     @Test

@@ -89,7 +89,7 @@ record CommandPosition(String path, List<Entry> words, List<String> also, List<E
             return ":" + String.join(" ", type.choices());
         }
         return switch (type.completes()) {
-            case NOTHING, CHOICE -> "";
+            case VALUE, NOTHING, CHOICE -> "";
             case FILE -> "file";
             case DIRECTORY -> "directory";
             case KEY,
