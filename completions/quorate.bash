@@ -6,7 +6,7 @@ _quorate_at() { # what may stand at a place among the command words
     words=() also=() flags=() kinds=()
     case $1 in
     '')
-        words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host audit sandbox history help options version clear jobs fg stop completion wait assert record every run exit)
+        words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host audit sandbox history help options version clear jobs fg stop completion wait assert record every explain export-as run exit)
         also=(compact)
         flags=(--command --set --keep-going --echo --version)
         kinds=('--command=' '-c=' '--set=')
@@ -64,11 +64,11 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--limit=' '--rev=' '--sort-by=:KEY VERSION CREATE MODIFY VALUE' '--order=:ASCEND DESCEND' '--consistency=:l s' '--min-create-rev=' '--max-create-rev=' '--min-mod-rev=' '--max-mod-rev=' '1=live' '2=live')
         ;;
     put)
-        flags=(--lease --ttl --prev-kv --ignore-value --ignore-lease)
-        kinds=('--lease=live' '--ttl=' '1=live' '2=')
+        flags=(--from-file --lease --ttl --prev-kv --ignore-value --ignore-lease)
+        kinds=('--from-file=file' '--lease=live' '--ttl=' '1=live' '2=')
         ;;
     del)
-        flags=(--prefix --from-key --range --prev-kv)
+        flags=(--prefix --from-key --range --prev-kv --no-undo-file)
         kinds=('1=live' '2=live')
         ;;
     txn)
@@ -95,8 +95,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--rev=live' '1=live')
         ;;
     'kv revert')
-        flags=(--prefix --rev --last)
-        kinds=('--rev=live' '1=live')
+        flags=(--prefix --rev --last --undo-file)
+        kinds=('--rev=live' '--undo-file=file' '1=live')
         ;;
     'kv edit')
         kinds=('1=live')
@@ -674,7 +674,13 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     every)
         flags=(--count)
-        kinds=('--count=' '-n=' '1=' '*=')
+        kinds=('--count=' '-n=' '1=' '*=live')
+        ;;
+    explain)
+        kinds=('*=live')
+        ;;
+    export-as)
+        kinds=('1=:etcdctl bash' '*=live')
         ;;
     run)
         flags=(--set --keep-going --echo --step --from)

@@ -13,6 +13,7 @@ import dev.quorate.shell.completion.script.CompletionCommands;
 import dev.quorate.shell.condition.ConditionCommands;
 import dev.quorate.shell.condition.Conditions;
 import dev.quorate.shell.condition.SessionFacts;
+import dev.quorate.shell.explain.ExplainCommands;
 import dev.quorate.shell.help.HelpCommands;
 import dev.quorate.shell.help.VersionCommands;
 import dev.quorate.shell.history.History;
@@ -105,6 +106,7 @@ final class ConsoleWiring {
                 new ConditionCommands(conditions.get()),
                 new RecordingCommands(recording.get()),
                 new EveryCommands(binder, executor, shared.clock()),
+                new ExplainCommands(binder, executor, shared),
                 new ScriptCommands(this::scriptReader, this::scriptRunner, shared.environment()));
     }
 

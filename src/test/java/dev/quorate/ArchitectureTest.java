@@ -62,6 +62,7 @@ class ArchitectureTest {
             "session",
             "spec",
             "time",
+            "trace",
             "undo",
             "x509");
 

@@ -79,7 +79,7 @@ class EditIT {
         assertThat(run("true", "edit", "/edit/same").error()).containsExactly("unchanged, nothing was written");
         assertThat(run("false", "edit", "/edit/same").error().getFirst()).contains("the editor \"false\" failed");
         assertThat(run("sed -i s/1/2/", "edit", "/edit/same", "--dry-run").error())
-                .containsExactly("dry run: the changed value was not written");
+                .containsExactly("dry run: edit was not run");
         assertThat(run("", "get", "/edit/same", "-w", "fields").output()).contains("\"Version\" : 1");
     }
 

@@ -36,6 +36,7 @@ public final class UserCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 command("user add", "Adds a user")
+                        .sends("Auth.UserAdd")
                         .effect(Effect.WRITES)
                         .details(ADD_DETAILS)
                         .arguments(NEW_USER)
@@ -53,6 +54,7 @@ public final class UserCommands implements CommandGroup {
                         .runs(this::get),
                 command("user list", "Lists the users").example("user list").runs(this::list),
                 command("user passwd", "Changes the password of a user")
+                        .sends("Auth.UserChangePassword")
                         .example("user passwd ann")
                         .effect(Effect.DISRUPTS)
                         .details("Asks for the password twice; --interactive=false reads it from standard input.")

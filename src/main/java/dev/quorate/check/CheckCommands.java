@@ -46,6 +46,7 @@ public final class CheckCommands implements CommandGroup {
                 declaration(
                                 "check perf",
                                 "Writes for a minute and reports whether throughput and latency are acceptable")
+                        .sends("KV.Put", "KV.DeleteRange")
                         .details("""
                             Passes at 90 % of 150 (s), 1,000 (m), 8,000 (l) or 15,000 (xl) writes per second, with no write
                             slower than 0.5 s and a standard deviation of at most 0.1 s. The keys are removed again.
@@ -55,6 +56,7 @@ public final class CheckCommands implements CommandGroup {
                         .flags(LOAD, PERFORMANCE_PREFIX, COMPACT, DEFRAGMENT)
                         .runs(this::performance),
                 declaration("check datascale", "Writes many keys and reports how much memory they take")
+                        .sends("KV.Put", "KV.DeleteRange")
                         .details("""
                             Writes 10,000 (s), 100,000 (m), 1,000,000 (l) or 3,000,000 (xl) keys of 1 KiB. The memory is that of the
                             first endpoint's member, from its metrics. The keys are removed again.

@@ -28,6 +28,7 @@ import java.util.function.Predicate;
  * @param scriptCheck an additional check of its lines in a script, made before the script runs
  * @param arguments in order; only the last may take more than one word
  * @param flags its own flags, without the global options
+ * @param requests the calls of etcd's API that it can make but that its dry run does not reach: {@code KV.DeleteRange}
  * @param hidden whether it is left out of help and completion, though it works
  * @param handler runs it
  */
@@ -51,6 +52,7 @@ public record CommandSpec(
         ScriptCheck scriptCheck,
         List<Argument<?>> arguments,
         List<Flag<?>> flags,
+        List<String> requests,
         boolean hidden,
         Handler handler) {
 
@@ -68,6 +70,7 @@ public record CommandSpec(
         aliases = List.copyOf(aliases);
         arguments = List.copyOf(arguments);
         flags = List.copyOf(flags);
+        requests = List.copyOf(requests);
     }
 
     /** The same command with another handler. */
@@ -92,6 +95,7 @@ public record CommandSpec(
                 scriptCheck,
                 arguments,
                 flags,
+                requests,
                 hidden,
                 other);
     }
@@ -108,6 +112,7 @@ public record CommandSpec(
         private final List<String> examples = new ArrayList<>();
         private final List<Argument<?>> arguments = new ArrayList<>();
         private final List<Flag<?>> flags = new ArrayList<>();
+        private List<String> requests = List.of();
         private String group = "Console";
         private String details = "";
         private Effect effect = Effect.READS;
@@ -234,9 +239,26 @@ public record CommandSpec(
             return this;
         }
 
+        /** Names, for {@code explain}, the calls of etcd's API that a dry run of the command does not reach. */
+        public Builder sends(String... calls) {
+            requests = List.of(calls);
+            return this;
+        }
+
         public Builder hide() {
             hidden = true;
             return this;
+        }
+
+        /** Like {@link #runs}, for a handler that has no dry run of its own: {@code --dry-run} skips it. */
+        public CommandSpec runsUnlessDryRun(Handler handler) {
+            return runs(line -> {
+                if (line.dryRun()) {
+                    line.note("dry run: " + words + " was not run");
+                } else {
+                    handler.run(line);
+                }
+            });
         }
 
         public CommandSpec runs(Handler handler) {
@@ -260,6 +282,7 @@ public record CommandSpec(
                     scriptCheck,
                     arguments,
                     flags,
+                    requests,
                     hidden,
                     handler);
         }

@@ -31,7 +31,8 @@ public final class ValueTypes {
     public static final ValueType<String> SHELL = TEXT.named("command").keeping(Secrecy.SHELL);
 
     /** A word of another line of quorate. */
-    public static final ValueType<String> LINE = BYTES.named("line").keeping(Secrecy.PROGRAM);
+    public static final ValueType<String> LINE =
+            BYTES.named("line").completing(CompletionKind.COMMAND).keeping(Secrecy.PROGRAM);
 
     public static final ValueType<String> KEY = BYTES.named("key").completing(CompletionKind.KEY);
     public static final ValueType<String> FILE = TEXT.named("file").completing(CompletionKind.FILE);

@@ -80,7 +80,7 @@ public final class ContextCommands implements CommandGroup {
                 declare("context delete", "Deletes a saved context; its history, PKI and cluster file are kept")
                         .example("context delete staging")
                         .arguments(NAME)
-                        .runs(this::delete));
+                        .runsUnlessDryRun(this::delete));
     }
 
     private static CommandSpec.Builder declare(String words, String summary) {

@@ -57,11 +57,11 @@ public final class ProtectionCommands implements CommandGroup {
                             unlock allows changes for a while; protect ends that early.\
                             """)
                         .arguments(WHICH)
-                        .runs(this::protect),
+                        .runsUnlessDryRun(this::protect),
                 declare("unprotect", "Removes the protection of a context")
                         .example("unprotect prod")
                         .arguments(WHICH)
-                        .runs(this::unprotect),
+                        .runsUnlessDryRun(this::unprotect),
                 declare("unlock", "Allows this console to change the protected context for a while")
                         .changesSession()
                         .details("""

@@ -26,6 +26,7 @@ final class DeleteLine {
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("del", "Deletes a key or a range of keys")
+                .sends("KV.DeleteRange")
                 .details("""
                         kv revert --last undoes it. If 100 keys or more are deleted, they are also copied to an undo file \
                         on this machine, which still works after a compaction. The newest 10 of these files are kept.

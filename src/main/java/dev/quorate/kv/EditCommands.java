@@ -15,6 +15,6 @@ final class EditCommands implements CommandGroup {
 
     @Override
     public List<CommandSpec> commands() {
-        return List.of(KeyEdit.declaration().group("Keys").answeredByMembers().runs(edit::run));
+        return List.of(KeyEdit.declaration().group("Keys").answeredByMembers().runsUnlessDryRun(edit::run));
     }
 }

@@ -49,6 +49,7 @@ final class KeyEdit {
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("edit", "Changes the value of a key in an editor")
+                .sends("KV.Range", "KV.Txn")
                 .alias("kv edit")
                 .details("""
                         Opens $VISUAL, $EDITOR or vi. The value is written only if it was changed, and only if nobody else \
@@ -72,8 +73,7 @@ final class KeyEdit {
             Bytes now = edited(file, line);
             if (now.equals(before)) {
                 line.note("unchanged, nothing was written");
-            } else if (line.dryRun()) {
-                line.note("dry run: the changed value was not written");
+
             } else {
                 write(new Change(key, present, now), file);
                 line.note("wrote " + Quoting.shown(key.unsafeArray()));

@@ -62,6 +62,7 @@ public final class KvCommands implements CommandGroup {
                         .effect(Effect.DESTROYS)
                         .runs(this::transact),
                 CommandSpec.named("compaction", "Compacts the history up to a revision")
+                        .sends("KV.Compact")
                         .alias("compact")
                         .group(GROUP)
                         .answeredByMembers()

@@ -45,6 +45,7 @@ final class PutLine {
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("put", "Puts a key into the store")
+                .sends("KV.Put")
                 .details("""
                         In the console and in scripts, a path after @ stores the content of that file. It must begin with \
                         ./, ../, ~/ or / and have no quotes; any other value is stored as it is. From a shell, use \

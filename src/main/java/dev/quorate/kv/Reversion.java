@@ -48,6 +48,7 @@ final class Reversion {
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("kv revert", "Brings keys back to what they were at an earlier revision")
+                .sends("KV.Txn")
                 .details("""
                         Shows what would change and asks. Keys that somebody changes meanwhile are left alone, and named.
 

@@ -41,6 +41,7 @@ final class TxnLine {
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("txn", "Runs requests as one transaction")
+                .sends("KV.Txn")
                 .details("""
                     Takes comparisons, requests to run if all of them are true, and requests to run otherwise: from standard
                     input, with an empty line after each of the three; from the lines up to END; or from flags.

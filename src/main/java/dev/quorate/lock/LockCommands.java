@@ -47,6 +47,7 @@ public final class LockCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("lock", "Holds a lock, until interrupted or while a command runs")
+                        .sends("KV.Txn", "Watch.Watch", "Lease.LeaseKeepAlive", "Lease.LeaseRevoke")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.WRITES)
@@ -60,6 +61,7 @@ public final class LockCommands implements CommandGroup {
                         .flags(TTL)
                         .runs(this::lock),
                 CommandSpec.named("elect", "Stands for election and leads until interrupted, or shows who leads")
+                        .sends("KV.Txn", "Watch.Watch", "Lease.LeaseKeepAlive", "Lease.LeaseRevoke")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.WRITES, LockCommands::effect)

@@ -50,6 +50,7 @@ final class MirrorLine {
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("make-mirror", "Copies keys to another cluster and keeps them up to date")
+                .sends("KV.Range", "Watch.Watch", "KV.Txn")
                 .details("""
                     Runs until Ctrl-C, then shows the --rev to continue from. Prints the number of keys and changes so far
                     every 30 seconds. Leases are not mirrored, and other keys at the destination are not deleted.

@@ -1,5 +1,6 @@
 package dev.quorate.session;
 
+import dev.quorate.command.ChangeTarget;
 import dev.quorate.etcd.Endpoint;
 import java.time.Clock;
 import java.time.Duration;
@@ -102,5 +103,15 @@ public final class Protection {
         Instant until = clock.instant().plus(time);
         unlocked.put(context, until);
         return until;
+    }
+
+    /** The state of the cluster that a line changes, if the line runs in {@code session}. */
+    public State of(ChangeTarget target, Session session) {
+        return switch (target) {
+            case ChangeTarget.InUse() -> of(session);
+            case ChangeTarget.Named(String name) -> of(name);
+            case ChangeTarget.Reached(List<String> endpoints) ->
+                at(endpoints.stream().map(Endpoint::new).toList());
+        };
     }
 }

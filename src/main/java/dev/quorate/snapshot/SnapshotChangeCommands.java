@@ -52,6 +52,7 @@ public final class SnapshotChangeCommands implements CommandGroup {
                         .flags(ONLY)
                         .runs(this::diff),
                 SnapshotCommands.command("snapshot put-back", "Puts keys from a snapshot back into the cluster")
+                        .sends("KV.Txn")
                         .answeredByMembers()
                         .effect(Effect.WRITES)
                         .details("""

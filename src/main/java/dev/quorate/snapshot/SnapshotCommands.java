@@ -41,6 +41,7 @@ public final class SnapshotCommands implements CommandGroup {
     public List<CommandSpec> commands() {
         return List.of(
                 command("snapshot save", "Saves a snapshot of a member's data to a file")
+                        .sends("Maintenance.Snapshot")
                         .answeredByMembers()
                         .details("""
                                 With several endpoints, the members' hashes are compared first, and the most advanced healthy

@@ -39,6 +39,7 @@ final class DefragCommands implements CommandGroup {
     @Override
     public List<CommandSpec> commands() {
         return List.of(CommandSpec.named("defrag", "Defragments databases, which returns free space to the file system")
+                .sends("Maintenance.MoveLeader", "Maintenance.Defragment")
                 .group("Space")
                 .answeredByMembers()
                 .effect(Effect.DISRUPTS)

@@ -59,18 +59,27 @@ final class Calls {
      * @throws OperatorException with the reason if there is none
      */
     <Q, A> A call(Rpc<Q, A> rpc, Q request) {
-        if (readOnly && rpc.effect() == Rpc.Effect.WRITE) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "dry run: " + rpc.name() + " was not sent",
-                    "this command has no preview of its changes");
+        if (rpc.effect() == Rpc.Effect.WRITE) {
+            refuseInDryRun(rpc, request);
         }
+        TracedRequests.sent(rpc, request);
         try {
             return untilAnswered(rpc, request);
         } catch (CallFailedException e) {
             throw failures().explain(rpc, e);
         } catch (InterruptedException e) {
             throw interrupted(e);
+        }
+    }
+
+    /** @throws OperatorException if this client is read-only, or the line is only being explained */
+    <Q> void refuseInDryRun(Rpc<Q, ?> rpc, Q request) {
+        TracedRequests.withhold(rpc, request);
+        if (readOnly) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "dry run: " + rpc.name() + " was not sent",
+                    "this command has no preview of its changes");
         }
     }
 

@@ -81,6 +81,7 @@ final class JetcdLeases implements Leases {
     public KeptAlive keepAliveOnce(long id) {
         LeaseKeepAliveRequest request =
                 LeaseKeepAliveRequest.newBuilder().setID(id).build();
+        calls.refuseInDryRun(KEEP_ALIVE, request);
         LeaseKeepAliveResponse kept = calls.call(KEEP_ALIVE, request);
         return new KeptAlive(Responses.header(kept.getHeader()), kept.getID(), kept.getTTL());
     }

@@ -53,6 +53,7 @@ final class RangeStream implements AutoCloseable {
             if (channels.withoutStreams(start.channel().endpoint())) {
                 return Optional.empty();
             }
+            TracedRequests.sent(Rpc.read(METHOD), request);
             var stream = AnswerStream.open(start, METHOD, CallOptions.DEFAULT, AHEAD);
             stream.send(Requests.range(request));
             stream.finish();

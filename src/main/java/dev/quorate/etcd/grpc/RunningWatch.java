@@ -214,6 +214,7 @@ final class RunningWatch implements Watches.Watch {
                 .setProgressNotify(true)
                 .setFragment(fragments)
                 .build();
+        TracedRequests.withhold(RPC, create);
         return WatchStream.open(calls.startStream(avoided), create);
     }
 

@@ -8,6 +8,7 @@ import dev.quorate.remote.HostFacts;
 import dev.quorate.remote.HostFiles;
 import dev.quorate.remote.Services;
 import dev.quorate.remote.ShellCommand;
+import dev.quorate.trace.LineTrace;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,7 @@ final class SshHost implements Host {
 
     /** Connects again if the connection turns out to be lost: after a reboot of the host, this shows only when it is used. */
     private <T> T onConnection(Use<T> use) throws InterruptedException {
+        LineTrace.current().ifPresent(trace -> trace.host(name() + " (SSH to " + settings.destination() + ")"));
         Access open = access();
         try {
             return use.of(open);

@@ -261,6 +261,21 @@ public final class Binder {
         }
     }
 
+    /** The command's own flags on {@code line}, each with the words that it was given. */
+    public Map<Flag<?>, List<String>> flagWords(ParsedLine line) {
+        try {
+            Map<Flag<?>, List<String>> words = new LinkedHashMap<>();
+            givenByFlag(
+                            line.command().flags(),
+                            new Scan(catalog.root()).all(line.source().words()))
+                    .forEach((flag, given) -> words.put(flag, values(given)));
+            words.keySet().retainAll(line.command().flags());
+            return words;
+        } catch (BindException e) {
+            throw e.asFailure();
+        }
+    }
+
     /** The node of the command tree that {@code words} name. Abbreviations are allowed, as in any line. */
     public CommandNode place(List<String> words) {
         try {

@@ -115,10 +115,14 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
         }
     }
 
+    /** The text to show for {@code value} of {@code flag}. */
+    public String of(Flag<?> flag, String value) {
+        return flag.type().secrecy().shown(value, new Place("", this));
+    }
+
     private String shown(Flag<?> flag, Scan.Given given) {
         String text = given.holder().text();
-        return text.substring(0, text.length() - given.value().length())
-                + flag.type().secrecy().shown(given.value(), new Place("", this));
+        return text.substring(0, text.length() - given.value().length()) + of(flag, given.value());
     }
 
     private void arguments(CommandSpec command, Scan scan, Map<Word, String> shown) {

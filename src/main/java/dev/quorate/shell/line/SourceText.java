@@ -1,9 +1,11 @@
 package dev.quorate.shell.line;
 
+import dev.quorate.output.Quoting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +42,13 @@ public record SourceText(
 
     SourceText withInput(String given, boolean reshaped, List<OpenVariable> open) {
         return new SourceText(words, text, Optional.of(given), reshaped, open, parts, background);
+    }
+
+    /** The line made from {@code words} of another line, with that line's here-document. */
+    public static SourceText inner(List<Word> words, Optional<String> input) {
+        SourceText line = new SourceText(
+                words, words.stream().map(word -> Quoting.of(word.text())).collect(Collectors.joining(" ")));
+        return input.map(text -> line.withInput(text, false, List.of())).orElse(line);
     }
 
     /** The same, with other words. */

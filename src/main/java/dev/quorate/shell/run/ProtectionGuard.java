@@ -1,11 +1,9 @@
 package dev.quorate.shell.run;
 
-import dev.quorate.command.ChangeTarget;
 import dev.quorate.command.Effect;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.OnProtected;
 import dev.quorate.command.Values;
-import dev.quorate.etcd.Endpoint;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Confirmation;
@@ -39,7 +37,7 @@ record ProtectionGuard(Protection protection, Session session, boolean script) {
                 || session.options().dryRun()) {
             return;
         }
-        switch (stateOf(line)) {
+        switch (protection.of(line.command().changes().apply(line), session)) {
             case State.Open open -> {}
             case State.Locked locked -> {
                 refuseUnlessAskable(line, locked.context(), rule, asker);
@@ -47,15 +45,6 @@ record ProtectionGuard(Protection protection, Session session, boolean script) {
             }
             case State.Unlocked unlocked -> refuseIfNever(line, unlocked.context(), rule);
         }
-    }
-
-    private State stateOf(Values line) {
-        return switch (line.command().changes().apply(line)) {
-            case ChangeTarget.InUse inUse -> protection.of(session);
-            case ChangeTarget.Named named -> protection.of(named.name());
-            case ChangeTarget.Reached reached ->
-                protection.at(reached.endpoints().stream().map(Endpoint::new).toList());
-        };
     }
 
     private void refuseUnlessAskable(Values line, String context, OnProtected rule, Invocation asker) {

@@ -1,0 +1,37 @@
+package dev.quorate.shell.explain;
+
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
+import java.util.function.Consumer;
+
+/** Writes a line for a shell: for etcdctl if that can do the same, else for quorate. */
+record LineExport(InnerLine inner, Consumer<String> note) {
+    /** @throws OperatorException if etcdctl cannot do what the line does */
+    String asEtcdctl() throws Exception {
+        try {
+            BashCommand command = new EtcdctlLine(inner).build();
+            command.secrets().forEach((name, description) -> note.accept("export " + name + " first: " + description));
+            return command.line();
+        } catch (NoEquivalentException e) {
+            throw OperatorException.of(
+                    ExitCode.BAD_FEATURE,
+                    String.valueOf(e.getMessage()),
+                    "export-as bash writes a script that calls quorate instead");
+        }
+    }
+
+    String asScript() throws Exception {
+        if (inner.line().command().changesSession()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_FEATURE,
+                    inner.line().command().words() + " changes the session, which a bash script does not have",
+                    "run it here, then export the lines that need it");
+        }
+        try {
+            return new EtcdctlLine(inner).build().script();
+        } catch (NoEquivalentException e) {
+            note.accept(e.getMessage() + ", so the script calls quorate");
+            return new QuorateLine(inner).build().script();
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package dev.quorate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ExplainIT {
+    private static EtcdCluster etcd;
+
+    @TempDir
+    private Path home;
+
+    @BeforeAll
+    static void start() {
+        etcd = EtcdCluster.of(EtcdBinaries.V3_7).start();
+    }
+
+    @AfterAll
+    static void stop() {
+        etcd.close();
+    }
+
+    @ParameterizedTest
+    @Timeout(60)
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "put /k hunter2|KV.Put key=/k value=(7 bytes)",
+                "put /k|standard input",
+                "get /k --rev 2|key=/k revision=2",
+                "get / --prefix|key=/ range_end=0",
+                "del / --prefix|1 key would be deleted",
+                "del /k|KV.DeleteRange",
+                "txn --then \"del /k\"|request_delete_range={key=/k}",
+                "user add ann:hunter2|Auth.UserAdd name=ann password=***",
+                "watch /k|Watch.Watch key=/k",
+                "lock a -- echo hi|echo hi",
+                "lease keep-alive 1f|Lease.LeaseKeepAlive ID=1f",
+                "top|Maintenance.Status",
+                "edit /k|KV.Txn",
+                "put /k v --dry-run=false|KV.Put"
+            })
+    void showsTheRequestsOfALineWithoutWriting(String line, String expected) {
+        run("put /k before");
+        String before = run("get '' --prefix -w json; user list; lease list").output();
+
+        Program.Result explained = run("explain " + line);
+
+        assertThat(explained.error()).isEmpty();
+        assertThat(explained.output()).contains(expected).doesNotContain("hunter2");
+        assertThat(run("get '' --prefix -w json; user list; lease list").output())
+                .isEqualTo(before);
+    }
+
+    @Test
+    void theNextLineWritesAgain() {
+        assertThat(run("explain put /k a; put /k b; get /k").output()).endsWith("OK\n/k\nb\n");
+    }
+
+    @Test
+    void failsIfTheLineWould() {
+        assertThat(run("explain member remove nobody").error().getFirst()).contains("the dry run failed", "nobody");
+        assertThat(run("get /k; explain gte /k"))
+                .returns("", Program.Result::output)
+                .returns(128, Program.Result::status);
+    }
+
+    @Test
+    void saysWhatProtectionWouldDoAndLeavesIt() {
+        run("context save prod; protect prod; explain unprotect prod; context delete prod --dry-run --yes");
+
+        assertThat(run("explain del '' --prefix --context prod").output())
+                .contains("refused until the cluster is unlocked");
+    }
+
+    @Test
+    void aDryRunRenewsNoLease() {
+        assertThat(run("lease keep-alive 1f --once --dry-run").error().getFirst())
+                .contains("Lease.LeaseKeepAlive was not sent");
+    }
+
+    private Program.Result run(String lines) {
+        return new Program(home)
+                .with("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text())
+                .run("-c", lines);
+    }
+}
