@@ -31,7 +31,12 @@ final class Program {
 
     /** Tells {@code notes} at once what standard error gets. */
     Program noting(List<String> notes) {
-        listener = notes::add;
+        return noting(notes::add);
+    }
+
+    /** The program waits until {@code notes} has taken each line of standard error. */
+    Program noting(Consumer<String> notes) {
+        listener = notes;
         return this;
     }
 

@@ -32,9 +32,18 @@ public final class SteadyWriter implements AutoCloseable {
     private volatile boolean ended;
     private volatile @Nullable OperatorException refusal;
     private Duration longestGap = Duration.ZERO;
+    private final Duration interval;
+    private final List<String> failures = new ArrayList<>();
 
     /** Returns when the first write was acknowledged, so that a change that is quick meets it too. */
     public SteadyWriter(EtcdClientFactory clients, EtcdSettings settings, String prefix) throws InterruptedException {
+        this(clients, settings, prefix, Duration.ZERO);
+    }
+
+    /** @param interval the time from the beginning of one write to that of the next, at least */
+    public SteadyWriter(EtcdClientFactory clients, EtcdSettings settings, String prefix, Duration interval)
+            throws InterruptedException {
+        this.interval = interval;
         this.clients = clients;
         this.settings = settings;
         this.prefix = prefix;
@@ -50,11 +59,10 @@ public final class SteadyWriter implements AutoCloseable {
         try (EtcdClient client = clients.connect(settings)) {
             for (int number = 0; number < MOST && !ended; number++) {
                 String key = prefix + number;
-                try {
-                    client.keys().put(PutRequest.of(Bytes.of(key), Bytes.of(key)));
-                } catch (OperatorException e) {
-                    refusal = e; // not acknowledged: it may be there or not
-                    LockSupport.parkNanos(AFTER_REFUSAL.toNanos());
+                long begun = System.nanoTime();
+                boolean atOnce = put(client, key);
+                if (!atOnce && !put(client, key)) {
+                    failures.add(key + ": " + refusal);
                     continue;
                 }
                 long now = System.nanoTime();
@@ -64,8 +72,25 @@ public final class SteadyWriter implements AutoCloseable {
                 last = now;
                 acknowledged.add(key);
                 writing.countDown();
+                LockSupport.parkNanos(begun + interval.toNanos() - now);
             }
         }
+    }
+
+    private boolean put(EtcdClient client, String key) {
+        try {
+            client.keys().put(PutRequest.of(Bytes.of(key), Bytes.of(key)));
+            return true;
+        } catch (OperatorException e) {
+            refusal = e; // not acknowledged: it may be there or not
+            LockSupport.parkNanos(AFTER_REFUSAL.toNanos());
+            return false;
+        }
+    }
+
+    /** The writes that failed again when they were retried, each with its error. Known at the end. */
+    public List<String> failures() {
+        return List.copyOf(failures);
     }
 
     /** Ends it, and returns the keys whose writing was acknowledged. */

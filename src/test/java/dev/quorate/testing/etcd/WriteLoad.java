@@ -1,0 +1,115 @@
+package dev.quorate.testing.etcd;
+
+import dev.quorate.concurrent.Daemons;
+import dev.quorate.etcd.Bytes;
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.etcd.KeyRange;
+import dev.quorate.etcd.RangeRequest;
+import dev.quorate.etcd.RangeResponse;
+import dev.quorate.etcd.grpc.JetcdClients;
+import dev.quorate.health.ClusterProbe;
+import dev.quorate.health.ClusterState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/** Clients that write 25 keys a second each, and an observer that counts the voters, while a cluster is changed. */
+public final class WriteLoad implements AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofMillis(40);
+
+    private final String prefix = "load/" + System.nanoTime() + "/";
+    private final List<SteadyWriter> writers = new ArrayList<>();
+    private final AtomicInteger withoutQuorum = new AtomicInteger();
+    private final EtcdClient observer;
+    private final ExecutorService observing;
+    private final long firstTerm;
+    private final long start;
+
+    /**
+     * What the clients saw.
+     *
+     * @param lost acknowledged writes that are missing
+     * @param failures writes that failed again when they were retried
+     * @param withoutQuorum how often fewer voters answered than a quorum needs; they are asked twice a second
+     * @param terms the increase of the raft term, which is at least the number of leader changes
+     */
+    public record Figures(
+            int acknowledged,
+            long perSecond,
+            long lost,
+            List<String> failures,
+            Duration longestGap,
+            int withoutQuorum,
+            long terms) {
+        @Override
+        public String toString() {
+            return "%d writes (%d/s), %d lost, %d failed after a retry, longest gap %d ms, %d raft terms"
+                    .formatted(acknowledged, perSecond, lost, failures.size(), longestGap.toMillis(), terms);
+        }
+    }
+
+    public WriteLoad(EtcdSettings settings, int clients) throws InterruptedException {
+        observer = new JetcdClients().connect(settings);
+        firstTerm = written().header().raftTerm();
+        for (int client = 0; client < clients; client++) {
+            writers.add(new SteadyWriter(new JetcdClients(), settings, prefix + client + "/", INTERVAL));
+        }
+        start = System.nanoTime();
+        observing = Daemons.every(Duration.ofMillis(500), "count voters", this::countVoters);
+    }
+
+    private void countVoters() {
+        try {
+            if (!(ClusterProbe.look(observer, Duration.ofSeconds(10)) instanceof ClusterState state)
+                    || answering(state) < state.votes().needed()) {
+                withoutQuorum.incrementAndGet();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static long answering(ClusterState state) {
+        return state.members().stream()
+                .filter(member -> member.votes() && member.status().isPresent())
+                .count();
+    }
+
+    /** Stops writing, and reads what was written. */
+    public Figures end() {
+        List<String> acknowledged =
+                writers.stream().flatMap(writer -> writer.end().stream()).toList();
+        long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
+        RangeResponse written = written();
+        Set<String> present =
+                written.keyValues().stream().map(each -> each.key().toString()).collect(Collectors.toSet());
+        return new Figures(
+                acknowledged.size(),
+                acknowledged.size() * 1000L / millis,
+                acknowledged.stream().filter(key -> !present.contains(key)).count(),
+                writers.stream().flatMap(writer -> writer.failures().stream()).toList(),
+                writers.stream()
+                        .map(SteadyWriter::longestGap)
+                        .max(Duration::compareTo)
+                        .orElseThrow(),
+                withoutQuorum.get(),
+                written.header().raftTerm() - firstTerm);
+    }
+
+    private RangeResponse written() {
+        return observer.keys()
+                .range(RangeRequest.of(KeyRange.prefix(Bytes.of(prefix))).withKeysOnly(true));
+    }
+
+    @Override
+    public void close() {
+        observing.shutdownNow();
+        writers.forEach(SteadyWriter::close);
+        observer.close();
+    }
+}
