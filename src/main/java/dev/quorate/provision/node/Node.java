@@ -61,6 +61,11 @@ public record Node(
         return host.services().status(service).state();
     }
 
+    /** Whether its service is a unit of systemd, not a process of this machine. */
+    public boolean hasUnit() {
+        return service.endsWith(".service");
+    }
+
     public NodeSettings settings() {
         return configuration.settings();
     }

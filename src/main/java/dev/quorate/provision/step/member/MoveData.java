@@ -19,6 +19,9 @@ import java.util.List;
  * Moves the data of a member to another data directory of its host. The member is stopped for it, and must be started again
  * afterwards. On another file system, the data is copied, and the original is kept with another name.
  *
+ * <p>Its unit is disabled first: until it has its new configuration, a reboot would start it without data. {@link WriteUnit}
+ * enables it again.
+ *
  * @param former the member with its former data directory
  * @param cluster must have a quorum without the member
  * @param outage whether to stop the member even if there is no quorum without it
@@ -28,6 +31,7 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
 
     private static final Duration LIMIT = Duration.ofHours(2);
     private static final ShellScript MOVE = ShellScript.file("move-data", "move the data of the member");
+    private static final ShellScript DISABLE = ShellScript.file("disable-service", "disable the unit");
     private static final ShellScript ROOM = ShellScript.file("room-to-move", "compare the data with the free space");
 
     @Override
@@ -94,6 +98,9 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
         }
         // also if it has ended: systemd may be about to start it again, while its data is moved
         former.host().services().stop(former.service());
+        if (former.hasUnit()) {
+            former.host().run(DISABLE.changes(former.service())).orThrow();
+        }
         node.host().run(moving()).orThrow();
     }
 

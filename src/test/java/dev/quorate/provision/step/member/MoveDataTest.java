@@ -28,12 +28,21 @@ class MoveDataTest {
     @Test
     void stopsAMemberThatSystemdIsAboutToStartAgain() throws Exception {
         withData(FORMER);
-        host.withService("etcd", State.DEAD);
+        host.withService("etcd.service", State.DEAD);
 
         step().apply();
 
-        assertThat(host.changes()).hasSize(2);
-        assertThat(host.changes().getFirst()).isEqualTo("stop etcd");
+        assertThat(host.changes().getFirst()).isEqualTo("stop etcd.service");
+    }
+
+    @Test
+    void keepsARebootFromStartingTheMemberBeforeItsDataIsMoved() throws Exception {
+        withData(FORMER);
+        host.withService("etcd.service", State.STOPPED);
+
+        step().apply();
+
+        assertThat(String.join("\n", host.changes())).containsSubsequence("disable", "/srv/etcd/member");
     }
 
     @Test
@@ -80,7 +89,7 @@ class MoveDataTest {
         return new Node(
                 "etcd1",
                 host,
-                "etcd",
+                "etcd.service",
                 new InstalledEtcd(Path.of("/usr/bin/etcd"), new EtcdVersion(3, 5, 30)),
                 new Node.Configuration(
                         ConfigurationForm.YAML_FILE,
