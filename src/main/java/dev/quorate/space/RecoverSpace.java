@@ -7,6 +7,7 @@ import dev.quorate.operation.SnapshotTaker;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
 import dev.quorate.provision.node.RunningCluster;
+import dev.quorate.provision.step.member.ProveWrites;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

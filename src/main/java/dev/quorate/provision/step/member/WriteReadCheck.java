@@ -7,11 +7,9 @@ import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.etcd.KeyRange;
-import dev.quorate.etcd.PutRequest;
+import dev.quorate.etcd.Keys;
 import dev.quorate.etcd.RangeRequest;
 import dev.quorate.etcd.RangeResponse;
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.Node;
@@ -25,8 +23,7 @@ import java.util.List;
 public record WriteReadCheck(String cluster, List<Node> nodes, EtcdClientFactory clients, EtcdSettings settings)
         implements Step {
 
-    private static final Bytes KEY = Bytes.of("quorate/check");
-    private static final Bytes VALUE = Bytes.of("written by the first member, read by all");
+    private static final KeyRange KEYS = KeyRange.prefix(Bytes.of(ProveWrites.PREFIX));
     private static final long NEVER_WRITTEN = 1;
 
     public WriteReadCheck {
@@ -52,7 +49,7 @@ public record WriteReadCheck(String cluster, List<Node> nodes, EtcdClientFactory
             long revision = 0;
             for (Endpoint endpoint : client.endpoints()) {
                 RangeResponse read = read(client, endpoint);
-                if (read.count() > 0) {
+                if (read.count() > 0 && read.header().revision() == NEVER_WRITTEN + 1) {
                     return StepState.needed("a check was broken off");
                 }
                 revision = Math.max(revision, read.header().revision());
@@ -66,21 +63,15 @@ public record WriteReadCheck(String cluster, List<Node> nodes, EtcdClientFactory
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = clients.connect(settings)) {
-            client.at(client.endpoints().getFirst()).keys().put(PutRequest.of(KEY, VALUE));
-            for (Endpoint endpoint : client.endpoints()) {
-                if (read(client, endpoint).count() == 0) {
-                    throw OperatorException.of(
-                            ExitCode.ERROR,
-                            "a key written through %s is not read through %s"
-                                    .formatted(client.endpoints().getFirst(), endpoint),
-                            "check that all endpoints belong to one cluster: endpoint status --cluster");
-                }
-            }
-            client.keys().delete(new DeleteRequest(KeyRange.single(KEY), false));
+            List<Keys> members = client.endpoints().stream()
+                    .map(endpoint -> client.at(endpoint).keys())
+                    .toList();
+            client.keys().delete(new DeleteRequest(KEYS, false)); // of a check that was broken off
+            ProveWrites.prove(members.getFirst(), members);
         }
     }
 
     private static RangeResponse read(EtcdClient client, Endpoint endpoint) {
-        return client.at(endpoint).keys().range(RangeRequest.of(KeyRange.single(KEY)));
+        return client.at(endpoint).keys().range(RangeRequest.of(KEYS));
     }
 }

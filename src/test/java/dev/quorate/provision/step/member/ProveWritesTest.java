@@ -1,4 +1,4 @@
-package dev.quorate.space;
+package dev.quorate.provision.step.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -33,7 +33,7 @@ class ProveWritesTest {
     void leavesNoKeyBehindAndTouchesNoOtherWhenTheReadFails() {
         var keys = new UnreadableKeys();
 
-        assertThatThrownBy(() -> ProveWrites.prove(keys)).hasMessageContaining("request timed out");
+        assertThatThrownBy(() -> ProveWrites.prove(keys, List.of(keys))).hasMessageContaining("request timed out");
 
         assertThat(keys.written).hasSize(1).doesNotContain(FOREIGN);
         assertThat(keys.present).containsExactly(FOREIGN);

@@ -1,4 +1,4 @@
-package dev.quorate.space;
+package dev.quorate.provision.step.member;
 
 import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.DeleteRequest;
@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.UUID;
 
 /** Writes a key, reads it and deletes it again, to prove that the cluster accepts writes. */
-final class ProveWrites implements Step {
+public final class ProveWrites implements Step {
 
-    private static final String NAME = "quorate/check";
+    static final String PREFIX = "quorate/check-";
 
     private final RunningCluster cluster;
     private boolean done;
 
-    ProveWrites(RunningCluster cluster) {
+    public ProveWrites(RunningCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -41,25 +41,29 @@ final class ProveWrites implements Step {
     public StepState inspect() {
         return done
                 ? StepState.done("a key was written, read and deleted")
-                : StepState.needed("to see that writes are taken", List.of("a new key " + NAME + "-ID, deleted again"));
+                : StepState.needed(
+                        "to see that writes are taken", List.of("a new key " + PREFIX + "ID, deleted again"));
     }
 
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            prove(client.keys());
+            prove(client.keys(), List.of(client.keys()));
             done = true;
         }
     }
 
-    /** Uses a key that nobody else has, and deletes it whatever happens. */
-    static void prove(Keys keys) {
-        Bytes key = Bytes.of(NAME + "-" + UUID.randomUUID());
+    /** Writes a key that nobody else has, reads it through each of {@code readers}, and deletes it whatever happens. */
+    static void prove(Keys keys, List<Keys> readers) {
+        Bytes key = Bytes.of(PREFIX + UUID.randomUUID());
         try {
             keys.put(PutRequest.of(key, key));
-            if (keys.range(RangeRequest.of(KeyRange.single(key))).count() != 1) {
+            RangeRequest read = RangeRequest.of(KeyRange.single(key));
+            if (readers.stream().anyMatch(reader -> reader.range(read).count() != 1)) {
                 throw OperatorException.of(
-                        ExitCode.ERROR, "the key %s was written and is not read".formatted(key), "status shows why");
+                        ExitCode.ERROR,
+                        "the key %s was written and is not read".formatted(key),
+                        "check that all endpoints belong to one cluster: endpoint status --cluster");
             }
         } finally {
             keys.delete(new DeleteRequest(KeyRange.single(key), false));
