@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 /** {@code cluster plan}, {@code up}, {@code drift}, {@code restart} and {@code down}. */
 public final class ClusterCommands implements CommandGroup {
 
-    private static final Flag<Boolean> PARK =
+    static final Flag<Boolean> PARK =
             Flag.bool("park", "moves aside existing data of a different etcd in a member's data directory");
     private static final Flag<Boolean> FULL = Flag.bool("full", "shows new files in full, and each host separately");
     private static final Flag<List<String>> MEMBERS = Flag.repeated(

@@ -19,7 +19,8 @@ record MemberChanges(
         SnapshotTaker snapshots) {
 
     PlanOptions options(Invocation line) {
-        return new PlanOptions(true, false, passphrases.get().once(line));
+        return new PlanOptions(
+                line.get(ClusterCommands.PARK), false, passphrases.get().once(line));
     }
 
     /** Lets the saved connection follow members that have new addresses. */

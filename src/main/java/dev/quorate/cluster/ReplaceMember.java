@@ -12,6 +12,7 @@ import dev.quorate.plan.Deferred;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
+import dev.quorate.provision.node.HostNeeds;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.step.host.CheckHost;
 import dev.quorate.spec.ClusterSpec;
@@ -42,15 +43,17 @@ record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions opt
 
     @Override
     public Optional<Step> check(NodeLayout layout, Set<String> unreachable) {
-        return Optional.of(new CheckHost(
-                layout.withoutData().node(), layout.needs().whateverData().withoutPortsOf(unreachable)));
+        HostNeeds needs = options.park() || old.equals(member) ? layout.needs().whateverData() : layout.needs();
+        return Optional.of(new CheckHost(layout.withoutData().node(), needs.withoutPortsOf(unreachable)));
     }
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
         boolean leaves = JoinedMembers.of(cluster.home()).has(member.name());
         OperationContext joining = cluster.joining(cluster.layout(member, State.EXISTING));
-        ClusterStages stages = new ClusterStages(joining, options);
+        // check() has refused data that must not be moved aside
+        ClusterStages stages =
+                new ClusterStages(joining, new PlanOptions(true, options.outage(), options.passphrases()));
         return Stage.sequence(
                 leaves ? leave(cluster) : List.of(),
                 List.of(

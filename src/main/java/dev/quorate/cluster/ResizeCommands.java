@@ -51,7 +51,7 @@ final class ResizeCommands implements CommandGroup {
                               member replace etcd2 --host 10.0.0.9\
                             """)
                         .arguments(MEMBER, ClusterChoice.NAME)
-                        .flags(HOST, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                        .flags(HOST, ClusterCommands.PARK, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
                         .runs(this::replace),
                 command("cluster grow", "Adds a member on a new host", Effect.DISRUPTS)
                         .details("""
@@ -61,7 +61,7 @@ final class ResizeCommands implements CommandGroup {
                               cluster grow etcd4=10.0.0.4\
                             """)
                         .arguments(NEW_MEMBER, ClusterChoice.NAME)
-                        .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                        .flags(ClusterCommands.PARK, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
                         .runs(this::grow),
                 command(
                                 "cluster shrink",

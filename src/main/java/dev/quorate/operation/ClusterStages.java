@@ -34,7 +34,6 @@ import dev.quorate.provision.step.member.WriteReadCheck;
 import dev.quorate.remote.Host;
 import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.spec.ClusterSpec;
-import dev.quorate.spec.EtcdSpec;
 import dev.quorate.spec.FirewallSpec;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.ProfileSpec;
@@ -121,13 +120,10 @@ public final class ClusterStages {
                 now.name(), now.clients(), now.settings().withEndpoints(List.copyOf(endpoints)), now.patience());
     }
 
-    /**
-     * Moves aside data of another etcd where a member is to be installed, if the operator allows it or a distribution
-     * package may have created the data.
-     */
+    /** Moves aside data of another etcd where a member is to be installed, if the operator allows it. */
     public Stage parkLeftovers() {
         return Stage.parallel(reached, layout -> new ParkLeftovers(layout.node(), spec.token(), cluster.timestamp()))
-                .onlyIf(parks(spec, options));
+                .onlyIf(options.park());
     }
 
     /** Moves aside data of former members where new members are to join, if the operator allows it. */
@@ -137,11 +133,6 @@ public final class ClusterStages {
                         layout -> new ParkFormerData(
                                 new JoiningMember(layout.node()), cluster.etcd(), cluster.timestamp()))
                 .onlyIf(options.park());
-    }
-
-    /** Whether data of another etcd is moved aside instead of being an obstacle. */
-    public static boolean parks(ClusterSpec spec, PlanOptions options) {
-        return options.park() || spec.etcd().source() instanceof EtcdSpec.Source.Package;
     }
 
     public Stage importAuthority() {

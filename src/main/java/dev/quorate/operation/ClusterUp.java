@@ -92,8 +92,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
 
     @Override
     public Optional<Step> check(NodeLayout member, Set<String> unreachable) {
-        HostNeeds needs =
-                ClusterStages.parks(member.spec(), options) ? member.needs().whateverData() : member.needs();
+        HostNeeds needs = options.park() ? member.needs().whateverData() : member.needs();
         return Optional.of(new CheckHost(member.node(), needs.withoutPortsOf(unreachable), member.move()));
     }
 

@@ -35,8 +35,7 @@ public record EtcdSpec(
         }
 
         /**
-         * Packages of the host's distribution. Installing them may start a member, which is then stopped and its data moved
-         * aside.
+         * Packages of the host's distribution. They are installed without starting their own member.
          *
          * @param names the package names, the server's first
          */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.operation.ClusterUp;
 import dev.quorate.operation.PlanOptions;
+import dev.quorate.pki.store.PkiStore;
 import dev.quorate.plan.PlanListener;
 import dev.quorate.remote.ssh.SshQuestions;
 import dev.quorate.spec.ClusterSpec;
@@ -86,7 +87,8 @@ class BinariesE2E {
         hosts.run("etcd1", "sh", "-c", "exec >/dev/null 2>&1; apt-get -q -y install etcd-server etcd-client");
         ClusterSpec spec = spec(new EtcdVersion(3, 4, 23), new Source.Package(List.of("etcd-server", "etcd-client")));
 
-        up(spec);
+        assertThatThrownBy(() -> up(spec)).hasMessageContaining("holds the data of another etcd");
+        up(spec, new PlanOptions(true, false, PkiStore.NO_PASSPHRASE));
 
         assertThat(hosts.run(
                         "etcd1",
@@ -102,8 +104,12 @@ class BinariesE2E {
     }
 
     private void up(ClusterSpec spec) {
+        up(spec, PlanOptions.NONE);
+    }
+
+    private void up(ClusterSpec spec, PlanOptions options) {
         TestClusters.build(home, SshQuestions.nobody())
-                .change(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE), PlanListener.NONE);
+                .change(TestClusters.known(home, spec), new ClusterUp(options), PlanListener.NONE);
     }
 
     private static ClusterSpec spec(EtcdVersion version, Source source) {
