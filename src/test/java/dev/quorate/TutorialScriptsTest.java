@@ -37,7 +37,6 @@ class TutorialScriptsTest {
         int lines = read(tutorial, text).statements().size();
         int withThoseByHand = read(tutorial, typed(text)).statements().size();
 
-        assertThat(text).contains("# NOT YET: ");
         assertThat(withThoseByHand).isGreaterThan(lines);
     }
 

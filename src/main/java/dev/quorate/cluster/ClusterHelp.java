@@ -64,7 +64,8 @@ final class ClusterHelp {
 
         The addresses, ports and data directory of a running cluster can be changed in the file too. Members then move \
         one at a time: the others learn the new address, the data is moved, the member is restarted. To move a member \
-        to another host, use 'cluster migrate'.
+        to another host, use 'cluster migrate'. To rename a member, change its name and keep its address: it is \
+            restarted, and keeps its id and its data.
 
         If the cluster is already running, hosts that cannot be reached or are not suitable are left out, and the \
         rest is done. To create a cluster, all hosts are needed. The exit status is 0 if everything matches the \

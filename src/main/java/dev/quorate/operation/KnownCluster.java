@@ -49,19 +49,30 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterHo
         JoinedMembers joined = JoinedMembers.of(home);
         Optional<ClusterSpec> applied = AppliedFile.of(this);
         return spec.members().stream()
-                .map(member -> new NodeLayout(
-                                spec,
-                                member,
-                                hosts.apply(member),
-                                joined.isNewcomer(member.name()) ? State.EXISTING : State.NEW,
-                                joined.has(member.name()))
-                        .after(applied.filter(_ -> joined.has(member.name()))
-                                .flatMap(before -> former(before, member.name(), hosts.apply(member)))))
+                .map(member -> layout(member, hosts.apply(member), joined, applied))
                 .toList();
     }
 
-    private static Optional<Node> former(ClusterSpec applied, String name, Host host) {
-        return applied.member(name).map(member -> new NodeLayout(applied, member, host, State.NEW, true).node());
+    private NodeLayout layout(NodeSpec member, Host host, JoinedMembers joined, Optional<ClusterSpec> applied) {
+        Optional<Node> former = applied.flatMap(before ->
+                        former(before, member).map(old -> new NodeLayout(before, old, host, State.NEW, true).node()))
+                .filter(old -> joined.has(member.name()) || joined.has(old.name()));
+        boolean known = former.isPresent() || joined.has(member.name());
+        State state = known || joined.names().isEmpty() ? State.NEW : State.EXISTING;
+        return new NodeLayout(spec, member, host, state, known).after(former);
+    }
+
+    /**
+     * What {@code member} was in the {@code applied} file. It is renamed if it has the address of a member whose name is gone.
+     * Processes of this machine are not renamed, as their directories have their names.
+     */
+    private Optional<NodeSpec> former(ClusterSpec applied, NodeSpec member) {
+        return applied.member(member.name())
+                .or(() -> applied.members().stream()
+                        .filter(old -> old.address().equals(member.address())
+                                && spec.member(old.name()).isEmpty())
+                        .filter(_ -> spec.service().onHosts())
+                        .findFirst());
     }
 
     /** Whether a member has another address than when the hosts matched the file last. */

@@ -18,7 +18,7 @@ record SwitchMember(String title, String member, List<? extends Step> files, Res
     /** For a change of version. */
     static final String TITLE = "restart with other version";
 
-    /** For a change of addresses, ports or the data directory. */
+    /** For a change of the name, addresses, ports or the data directory. */
     static final String MOVE = "move member";
 
     SwitchMember {

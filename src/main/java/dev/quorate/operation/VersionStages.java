@@ -59,7 +59,7 @@ public final class VersionStages {
         if (!moving.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    "the cluster file has new addresses, ports or directories for " + String.join(", ", moving),
+                    "the cluster file has new names, addresses, ports or directories for " + String.join(", ", moving),
                     "run 'cluster up' first, which moves them, then run this again");
         }
     }

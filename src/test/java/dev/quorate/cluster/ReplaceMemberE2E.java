@@ -1,6 +1,7 @@
 package dev.quorate.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.Endpoint;
@@ -27,6 +28,7 @@ import dev.quorate.remote.ssh.SshQuestions;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.file.ClusterFile;
+import dev.quorate.spec.file.ClusterText;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.SteadyWriter;
@@ -37,7 +39,6 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -130,6 +131,25 @@ class ReplaceMemberE2E {
         assertSettled();
     }
 
+    @Test
+    @Order(5)
+    void aRenamedMemberKeepsItsIdAndIsNeverTakenForAFormerOne() throws Exception {
+        makeLeader("etcd1");
+        List<Long> ids = members().stream().map(Member::id).toList();
+        cluster().recordApplied();
+        cluster()
+                .with(text -> new ClusterText(text.text().replace("name: etcd1", "name: first")))
+                .keep();
+
+        assertThatThrownBy(() -> replace("first", hosts.address("etcd1")))
+                .hasMessageContaining("first has the address of etcd1");
+        assertKeepsWrites(() -> change(cluster(), new ClusterUp(new PlanOptions(false, true, PkiStore.NO_PASSPHRASE))));
+
+        assertThat(voters()).containsExactlyInAnyOrder("first", "etcd2");
+        assertThat(members()).extracting(Member::id).isEqualTo(ids);
+        assertSettled();
+    }
+
     private static ClusterSpec spec() {
         return TestClusters.running(EtcdBinaries.V3_7, TestClusters.spec("resized", hosts));
     }
@@ -202,11 +222,15 @@ class ReplaceMemberE2E {
     }
 
     private static List<String> voters() {
+        return members().stream()
+                .filter(member -> !member.learner())
+                .map(Member::name)
+                .toList();
+    }
+
+    private static List<Member> members() {
         try (EtcdClient client = new JetcdClients().connect(build().connection(cluster()))) {
-            return client.membership().list(true).members().stream()
-                    .filter(member -> !member.learner())
-                    .map(Member::name)
-                    .collect(Collectors.toList());
+            return client.membership().list(true).members();
         }
     }
 }

@@ -57,8 +57,15 @@ public record JoiningMember(Node node) {
         return members.stream().filter(this::is).findFirst();
     }
 
+    /** A member that has started at this one's address under another name. */
+    public Optional<Member> otherAtItsAddress(List<Member> members) {
+        return members.stream()
+                .filter(other -> other.started() && !is(other) && isWhere(other))
+                .findFirst();
+    }
+
     private boolean is(Member member) {
-        return member.started() ? member.name().equals(name()) : hasUrlsOf(member);
+        return member.started() ? node.isCalled(member.name()) : hasUrlsOf(member);
     }
 
     /** Whether the cluster knows {@code member} by the peer URLs of this one. */

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A change of a member's addresses, ports or data directory.
+ * A change of a member's name, addresses, ports or data directory.
  *
  * @param former the member as its host matched the cluster file last
  * @param node the member as it is to be
@@ -28,9 +28,11 @@ public record MemberMove(Node former, Node node) {
     private static final List<Setting> DIRECTORIES = List.of(Setting.DATA_DIR, Setting.WAL_DIR);
 
     boolean isNeeded() {
-        return Stream.concat(URLS.stream(), DIRECTORIES.stream())
-                .anyMatch(place ->
-                        !former.settings().get(place).equals(node.settings().get(place)));
+        return !former.name().equals(node.name())
+                || Stream.concat(URLS.stream(), DIRECTORIES.stream())
+                        .anyMatch(place -> !former.settings()
+                                .get(place)
+                                .equals(node.settings().get(place)));
     }
 
     /** Where the data of the member may be. */

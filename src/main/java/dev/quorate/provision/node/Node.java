@@ -1,6 +1,8 @@
 package dev.quorate.provision.node;
 
 import dev.quorate.concurrent.ParallelWork;
+import dev.quorate.health.ClusterState;
+import dev.quorate.health.MemberState;
 import dev.quorate.nodeconfig.ConfigurationForm;
 import dev.quorate.nodeconfig.NodeSettings;
 import dev.quorate.nodeconfig.RenderedFile;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
  * @param program the etcd it runs
  * @param owner the owner of its files; empty for the user who runs the console
  * @param joined whether the cluster already relies on the data of this member, so that it must not start without it
+ * @param formerName its name until it is restarted; the same as {@code name} unless it is being renamed
  */
 public record Node(
         String name,
@@ -31,9 +34,35 @@ public record Node(
         InstalledEtcd program,
         Configuration configuration,
         Optional<Owner> owner,
-        boolean joined) {
-
+        boolean joined,
+        String formerName) {
     private static final int HOSTS_AT_ONCE = 16;
+
+    /** A member that keeps its name. */
+    public Node(
+            String name,
+            Host host,
+            String service,
+            InstalledEtcd program,
+            Configuration configuration,
+            Optional<Owner> owner,
+            boolean joined) {
+        this(name, host, service, program, configuration, owner, joined, name);
+    }
+
+    /** Whether {@code listed}, a name in the member list, means this member. */
+    public boolean isCalled(String listed) {
+        return listed.equals(name) || listed.equals(formerName);
+    }
+
+    /** The name that the cluster has for it in {@code state}. */
+    public String nameIn(ClusterState state) {
+        return state.members().stream()
+                .map(MemberState::name)
+                .filter(this::isCalled)
+                .findFirst()
+                .orElse(name);
+    }
 
     /** How the member is configured. */
     public record Configuration(ConfigurationForm form, Path file, NodeSettings settings) {
@@ -48,7 +77,7 @@ public record Node(
 
     /** The same member with another program. */
     public Node running(InstalledEtcd newProgram) {
-        return new Node(name, host, service, newProgram, configuration, owner, joined);
+        return new Node(name, host, service, newProgram, configuration, owner, joined, formerName);
     }
 
     /** The state of the service of each of {@code nodes}, in their order. Several hosts are asked at the same time. */

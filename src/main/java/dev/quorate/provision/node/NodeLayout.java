@@ -133,7 +133,8 @@ public record NodeLayout(
                 program,
                 new Node.Configuration(form().rendered(), configuredIn(), settings()),
                 owner(),
-                joined);
+                joined,
+                former.map(Node::name).orElse(member.name()));
     }
 
     private NodeSettings settings() {

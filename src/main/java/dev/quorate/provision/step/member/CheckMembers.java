@@ -63,7 +63,7 @@ public record CheckMembers(
                         seen.members().stream().map(MemberState::member).toList()))
                 .orElseGet(() -> onRecord.stream()
                         .filter(name -> expected.stream()
-                                .noneMatch(member -> member.name().equals(name)))
+                                .noneMatch(member -> member.node().isCalled(name)))
                         .map(name -> warning(name, "is on record as a member"))
                         .toList());
         return StepState.leaving("", warnings);

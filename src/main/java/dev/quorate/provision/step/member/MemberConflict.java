@@ -7,6 +7,7 @@ import dev.quorate.etcd.Member;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberState;
 import dev.quorate.nodeconfig.Setting;
+import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.JoiningMember;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,7 +38,7 @@ record MemberConflict(String what, String remedy) {
         for (JoiningMember member : expected) {
             Optional<Member> known = member.among(members);
             if (known.isEmpty()) {
-                renamed(member, members).ifPresent(conflicts::add);
+                renamed(member, members).or(() -> removed(member)).ifPresent(conflicts::add);
             } else if (!moving.contains(member.name())) {
                 moved(member, known.get(), placed).ifPresent(conflicts::add);
                 if (!found) {
@@ -50,15 +51,26 @@ record MemberConflict(String what, String remedy) {
     }
 
     /** A member that has the address of one with another name. It would be added although the other one still runs there. */
-    private static Optional<MemberConflict> renamed(JoiningMember member, List<Member> members) {
-        return members.stream()
-                .filter(other -> other.started() && member.isWhere(other))
+    static Optional<MemberConflict> renamed(JoiningMember member, List<Member> members) {
+        return member.otherAtItsAddress(members)
                 .map(other -> new MemberConflict(
                         "%s has the address of %s, a member that is not in the cluster file"
                                 .formatted(member.name(), other.name()),
-                        "a member cannot be renamed: name it %1$s again, or remove %1$s first with 'cluster down --member %1$s'"
-                                .formatted(other.name())))
-                .findFirst();
+                        "name it %s again and run 'cluster up'; to rename a member on a host, then change only its name and run 'cluster up'"
+                                .formatted(other.name())));
+    }
+
+    /** A new name at the address of a member that was removed by hand. There is nothing to rename. */
+    private static Optional<MemberConflict> removed(JoiningMember member) {
+        return Optional.of(member.node().formerName())
+                .filter(former -> !former.equals(member.name()))
+                .map(former -> new MemberConflict(
+                        "%s has the address of %s, which was removed from the cluster".formatted(member.name(), former),
+                        "let it join without the old data: member replace " + member.name()));
+    }
+
+    StepState blocked() {
+        return StepState.blocked(what, remedy);
     }
 
     /**

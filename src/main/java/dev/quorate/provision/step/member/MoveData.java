@@ -116,7 +116,7 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
                                         state.votes().healthy(), state.votes().voters()),
                         "repair the other members first, status shows them");
             }
-            MoveLeader.handOver(client, state, node.name());
+            MoveLeader.handOver(client, state, node.nameIn(state));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.JoiningMember;
 import dev.quorate.provision.node.RunningCluster;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Moves aside the data that a former member left on the host of a joining one: with it, etcd would start as the member that
@@ -37,6 +38,10 @@ public record ParkFormerData(JoiningMember newcomer, RunningCluster cluster, Str
                     .toList();
             if (newcomer.among(members).isPresent()) {
                 return StepState.done("it is a member");
+            }
+            Optional<MemberConflict> conflict = MemberConflict.renamed(newcomer, members);
+            if (conflict.isPresent()) {
+                return conflict.get().blocked();
             }
         }
         StepState data = data().inspect();

@@ -39,7 +39,9 @@ public record RemoveMember(JoiningMember leaving, RunningCluster cluster) implem
             List<Member> members = RunningCluster.members(client);
             Optional<Member> found = leaving.among(members);
             if (found.isEmpty()) {
-                return StepState.done("it is not a member");
+                return MemberConflict.renamed(leaving, members)
+                        .map(MemberConflict::blocked)
+                        .orElse(StepState.done("it is not a member"));
             }
             Set<Long> voters = members.stream()
                     .filter(each -> !each.learner() && !each.equals(found.get()))

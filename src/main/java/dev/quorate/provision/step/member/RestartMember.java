@@ -125,7 +125,7 @@ public final class RestartMember extends InformedStep<StepState> {
         }
         List<String> changes = new ArrayList<>();
         if (self.get().role() == Role.LEADER) {
-            MoveLeader.successor(state, node.name()).ifPresent(next -> changes.add("move-leader " + next.name()));
+            MoveLeader.successor(state, self.get().name()).ifPresent(next -> changes.add("move-leader " + next.name()));
         }
         changes.add("restart " + node.service());
         if (!self.get().votes() || !self.get().healthy()) {
@@ -160,7 +160,7 @@ public final class RestartMember extends InformedStep<StepState> {
     }
 
     private boolean isNode(MemberState member) {
-        return member.member().name().equals(node.name());
+        return node.isCalled(member.member().name());
     }
 
     @Override
@@ -178,7 +178,7 @@ public final class RestartMember extends InformedStep<StepState> {
         }
         requireVotes(before.get());
         try (EtcdClient client = cluster.connect()) {
-            MoveLeader.handOver(client, before.get(), node.name());
+            MoveLeader.handOver(client, before.get(), node.nameIn(before.get()));
             node.host().services().restart(node.service());
             await(client, before.get());
         }
@@ -208,7 +208,7 @@ public final class RestartMember extends InformedStep<StepState> {
 
     /** Waits until as many voters are healthy as before, including this one, and it has applied what any member had applied. */
     private void await(EtcdClient client, ClusterState before) throws InterruptedException {
-        RollingGate gate = new RollingGate(before, node.name());
+        RollingGate gate = new RollingGate(before, node.nameIn(before));
         boolean well = cluster.patience().until(() -> {
             requireAlive();
             return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState now

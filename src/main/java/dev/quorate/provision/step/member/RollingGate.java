@@ -31,9 +31,16 @@ public record RollingGate(ClusterState before, String member) {
                         .isPresent();
     }
 
+    /** Finds the member by its id, which stays the same if it is renamed. */
     private Optional<MemberState> self(ClusterState state) {
-        return state.members().stream()
-                .filter(each -> each.member().name().equals(member))
-                .findFirst();
+        return before.members().stream()
+                .map(MemberState::member)
+                .filter(known -> known.name().equals(member))
+                .flatMap(known ->
+                        state.members().stream().filter(each -> each.member().id() == known.id()))
+                .findFirst()
+                .or(() -> state.members().stream()
+                        .filter(each -> each.member().name().equals(member))
+                        .findFirst());
     }
 }

@@ -43,10 +43,10 @@ class CheckMembersTest {
 
         assertThat(new CheckMembers(LivingMembers.newcomers("etcd1"), List.of("etcd7"), LivingMembers.living(renamed))
                         .inspect())
-                .isEqualTo(StepState.blocked(
-                        "etcd1 has the address of etcd7, a member that is not in the cluster file",
-                        "a member cannot be renamed: name it etcd7 again, or remove etcd7 first with 'cluster"
-                                + " down --member etcd7'"));
+                .isEqualTo(
+                        StepState.blocked(
+                                "etcd1 has the address of etcd7, a member that is not in the cluster file",
+                                "name it etcd7 again and run 'cluster up'; to rename a member on a host, then change only its name and run 'cluster up'"));
     }
 
     @Test
