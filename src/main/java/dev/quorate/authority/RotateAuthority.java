@@ -84,6 +84,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                 rotation::isOpen,
                 () -> rotation.prepare(cluster.spec().certificates().authority().request()));
         return List.of(
+                cluster.checkAuthority(),
                 Stage.of(create),
                 installation.distribute(),
                 installation.restart(rules),
@@ -100,6 +101,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                 () -> rotation.isAdopted() && rotation.unsigned().isEmpty(),
                 () -> rotation.adopt(passphrases));
         return List.of(
+                cluster.checkAuthority(),
                 Stage.of(issue),
                 installation.distribute(),
                 installation.record(),

@@ -43,6 +43,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
         return Stage.sequence(
                 List.of(
                         stages.checkHosts(),
+                        cluster.checkAuthority().onlyIf(!options.outage()),
                         stages.parkLeftovers(),
                         stages.parkFormerData(),
                         stages.importAuthority(),

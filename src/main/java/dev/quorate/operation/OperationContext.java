@@ -4,6 +4,7 @@ import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.plan.Stage;
+import dev.quorate.provision.found.CheckAuthority;
 import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.node.RunningCluster;
@@ -135,6 +136,12 @@ public record OperationContext(
         List<NodeSpec> served = members.stream().map(NodeLayout::member).toList();
         ClusterSpec serving = served.isEmpty() ? spec() : spec().withMembers(served);
         return ClientSettings.of(serving, home(), pki(), saved);
+    }
+
+    /** Checks that the members trust the CA of this machine. Left out until there are both. */
+    public Stage checkAuthority() {
+        return Stage.of(new CheckAuthority(spec().name(), current(), pki(), tools.clock()))
+                .onlyIf(!cluster.isNew() && pki().hasAuthority());
     }
 
     /** Waits until the current members are healthy. */

@@ -1,11 +1,16 @@
 package dev.quorate.authority;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.authority.RotateAuthority.Phase;
 import dev.quorate.etcd.grpc.JetcdClients;
+import dev.quorate.operation.ClusterHome;
 import dev.quorate.operation.ClusterOperation;
+import dev.quorate.operation.ClusterUp;
+import dev.quorate.operation.JoinedMembers;
 import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.PlanOptions;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.pki.store.StoreRenewals;
 import dev.quorate.plan.PlanListener;
@@ -20,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -89,6 +95,27 @@ class CertificateInstallationIT {
         run(new ReplaceExpiredAuthority(CLOCK, PkiStore.NO_PASSPHRASE));
 
         assertThat(cluster.state().votes().healthy()).isEqualTo(3);
+        assertThat(cluster.up().changes()).isZero();
+    }
+
+    @Test
+    void refusesCertificatesOfAnAuthorityThatMembersDoNotTrust(@TempDir Path elsewhere) throws Exception {
+        KnownCluster known = cluster.known();
+        KnownCluster other = new KnownCluster(known.document(), known.spec(), new ClusterHome(elsewhere));
+        JoinedMembers.keep(other.home(), other.spec());
+        PkiStore store = other.pki(CLOCK);
+        store.issue(
+                store.ensureAuthority(other.spec().certificates().authority().request()),
+                new ClusterCertificates(other.spec()).plan().requests());
+
+        for (ClusterOperation operation : List.of(
+                new InstallCertificates(RestartRules.USUAL),
+                rotate(Phase.TRUST_BOTH),
+                new ClusterUp(PlanOptions.NONE))) {
+            assertThatThrownBy(() -> cluster.operations().change(other, operation, PlanListener.NONE))
+                    .hasMessageContaining("is not the one in use on etcd1, etcd2, etcd3");
+        }
+
         assertThat(cluster.up().changes()).isZero();
     }
 
