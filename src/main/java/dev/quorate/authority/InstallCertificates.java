@@ -28,7 +28,8 @@ record InstallCertificates(RestartRules rules) implements ClusterOperation {
                 installation.start(),
                 installation.check(),
                 installation.restart(rules),
-                Stage.of(cluster.awaitHealthy()));
+                Stage.of(cluster.awaitHealthy()),
+                UpdateBundle.all(cluster.pki(), () -> false));
     }
 
     @Override

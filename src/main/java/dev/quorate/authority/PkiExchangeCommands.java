@@ -9,6 +9,8 @@ import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.Passphrases;
+import dev.quorate.pki.store.ClientBundle;
+import dev.quorate.pki.store.ClientBundle.Format;
 import dev.quorate.pki.store.Exports;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.x509.CertificateProfile;
@@ -22,13 +24,6 @@ import java.util.Optional;
 /** Commands that import certificates from other programs and export them: {@code pki import} and {@code pki export}. */
 final class PkiExchangeCommands implements CommandGroup {
 
-    /** The format of an exported certificate. */
-    enum Shape {
-        PEM,
-        PKCS12,
-        KUBEADM
-    }
-
     static final Argument<Path> CERTIFICATE =
             Argument.required("certificate", PkiValues.FILE, "the certificate's file, or a folder");
     static final Argument<Optional<Path>> KEY = Argument.optional("key", PkiValues.FILE, "the key's file");
@@ -40,8 +35,11 @@ final class PkiExchangeCommands implements CommandGroup {
             Flag.bool("replace", "replaces the existing CA with another; the old one is moved aside");
     private static final Argument<String> EXPORTED =
             Argument.required("name", PkiValues.CERTIFICATE, "the certificate in the PKI");
-    private static final Flag<Shape> SHAPE = Flag.value(
-            "format", ValueTypes.choice(Shape.class), Shape.PEM, "one PEM file, one PKCS#12 file, or kubeadm's files");
+    private static final Flag<Format> FORMAT = Flag.value(
+            "format",
+            ValueTypes.choice(Format.class),
+            Format.PEM,
+            "one PEM file, one PKCS#12 file, or kubeadm's files");
     private static final Flag<Optional<Path>> TO = Flag.optional(
             "to",
             PkiValues.FILE,
@@ -59,6 +57,7 @@ final class PkiExchangeCommands implements CommandGroup {
 
     private static final String EXPORT_DETAILS = """
         --format kubeadm writes etcd/ca.crt, apiserver-etcd-client.crt and its key, as kubeadm needs them for an external etcd.
+            'pki renew --install' and 'pki rotate-ca' write the exported files again, except PKCS#12.
 
           pki export root --format pkcs12 --to root.p12
           pki export apiserver-etcd-client --format kubeadm --to kubernetes-pki
@@ -105,17 +104,18 @@ final class PkiExchangeCommands implements CommandGroup {
                 .details(EXPORT_DETAILS)
                 .effect(Effect.WRITES)
                 .arguments(EXPORTED)
-                .flags(PkiFlags.DIRECTORY, SHAPE, TO, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                .flags(PkiFlags.DIRECTORY, FORMAT, TO, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
                 .runs(this::exporting);
     }
 
     private void exporting(Invocation line) {
         PkiStore store = stores.of(line);
         IssuedCertificate certificate = store.require(line.get(EXPORTED));
-        Shape shape = line.get(SHAPE);
-        Path target = target(line.get(TO), defaultTarget(certificate, shape), shape);
+        Format format = line.get(FORMAT);
+        Path target = target(line.get(TO), defaultTarget(certificate, format), format);
         if (!line.dryRun()) {
             export(line, new Exports(store), certificate, target);
+            new ClientBundle(format, certificate.name(), target).recordIn(store);
         }
         line.print(PropertiesView.of(
                 new PropertiesView.Property("certificate", certificate.name()),
@@ -123,7 +123,7 @@ final class PkiExchangeCommands implements CommandGroup {
     }
 
     private void export(Invocation line, Exports exports, IssuedCertificate certificate, Path target) {
-        switch (line.get(SHAPE)) {
+        switch (line.get(FORMAT)) {
             case PEM -> exports.bundle(certificate, target);
             case KUBEADM -> exports.kubeadm(certificate, target);
             case PKCS12 -> {
@@ -135,13 +135,13 @@ final class PkiExchangeCommands implements CommandGroup {
     }
 
     /** The path to write to. In an existing folder, a file gets its default name. */
-    private static Path target(Optional<Path> given, Path usual, Shape shape) {
-        return given.map(to -> shape != Shape.KUBEADM && Files.isDirectory(to) ? to.resolve(usual) : to)
+    private static Path target(Optional<Path> given, Path usual, Format format) {
+        return given.map(to -> format != Format.KUBEADM && Files.isDirectory(to) ? to.resolve(usual) : to)
                 .orElse(usual);
     }
 
-    private static Path defaultTarget(IssuedCertificate certificate, Shape shape) {
-        return switch (shape) {
+    private static Path defaultTarget(IssuedCertificate certificate, Format format) {
+        return switch (format) {
             case PEM -> Path.of(certificate.name() + ".pem");
             case PKCS12 -> Path.of(certificate.name() + ".p12");
             case KUBEADM -> Path.of("kubernetes-pki");

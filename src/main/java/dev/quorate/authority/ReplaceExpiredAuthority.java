@@ -64,6 +64,7 @@ record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases) implem
                 installation.restart(RestartRules.allowing(true)),
                 installation.check(),
                 Stage.of(cluster.awaitHealthy()),
+                UpdateBundle.all(cluster.pki(), () -> !rotation.isFinished()),
                 Stage.of(RotateAuthority.end(rotation, name)));
     }
 

@@ -36,6 +36,11 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
             this.consequence = consequence;
         }
 
+        /** Its number for the operator, from 1. */
+        int number() {
+            return List.of(values()).indexOf(this) + 1;
+        }
+
         /** The phases that {@code rotation} has not finished. */
         static List<Phase> left(AuthorityRotation rotation) {
             if (!rotation.isAdopted()) {
@@ -52,7 +57,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                             + rotation.trusted());
                 case ISSUE ->
                     Optional.of(
-                            "clients elsewhere need certificates of the new authority before the next step: pki issue");
+                            "clients elsewhere need certificates of the new authority before the next step: pki export");
                 case DROP_OLD -> Optional.empty();
             };
         }
@@ -86,6 +91,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
         return List.of(
                 cluster.checkAuthority(),
                 Stage.of(create),
+                UpdateBundle.all(cluster.pki(), () -> !rotation.isOpen()),
                 installation.distribute(),
                 installation.restart(rules),
                 Stage.of(cluster.awaitHealthy()));
@@ -103,6 +109,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
         return List.of(
                 cluster.checkAuthority(),
                 Stage.of(issue),
+                UpdateBundle.all(cluster.pki(), () -> !rotation.isAdopted()),
                 installation.distribute(),
                 installation.record(),
                 installation.check(),
@@ -129,6 +136,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                 rotation::dropFormer);
         return List.of(
                 Stage.of(drop),
+                UpdateBundle.all(store, rotation::trustsFormer),
                 installation.distribute(),
                 installation.restart(rules),
                 Stage.of(cluster.awaitHealthy()),

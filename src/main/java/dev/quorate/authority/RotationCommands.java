@@ -1,10 +1,13 @@
 package dev.quorate.authority;
 
 import dev.quorate.authority.RotateAuthority.Phase;
+import dev.quorate.command.BadValueException;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.Effect;
+import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
+import dev.quorate.command.ValueType;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterOperation;
@@ -24,11 +27,20 @@ final class RotationCommands implements CommandGroup {
           1. members trust the new CA besides the old one; they are restarted one at a time
           2. all certificates are signed again by the new CA, with the keys they have, and put onto the hosts
           3. members no longer trust the old CA; they are restarted one at a time
-        Before step 2 clients elsewhere must trust both, before step 3 they need certificates of the new CA. If it is
+        Before step 2 clients elsewhere must trust both, before step 3 they need certificates of the new CA. Bundles written by 'pki export' on this machine are updated in each step: stop after it with --until-step, \
+            copy them to the clients, and go on.
+            If it is
         interrupted, run it again. If the CA has already expired, all is done at once.
           pki rotate-ca prod
-          pki rotate-ca prod --dry-run\
+          pki rotate-ca prod --until-step 1
+              pki rotate-ca prod --dry-run\
         """;
+
+    private static final Flag<Integer> UNTIL = Flag.value(
+            "until-step",
+            ValueType.of("step", RotationCommands::step),
+            Phase.DROP_OLD.number(),
+            "stops after step 1, 2 or 3");
 
     private final SharedServices shared;
     private final ClusterChoice choice;
@@ -47,7 +59,7 @@ final class RotationCommands implements CommandGroup {
                 .effect(Effect.DISRUPTS)
                 .changes(choice::target)
                 .arguments(ClusterChoice.NAME)
-                .flags(ClusterChoice.FILE, RollingFlags.OUTAGE, RollingFlags.SOAK)
+                .flags(ClusterChoice.FILE, UNTIL, RollingFlags.OUTAGE, RollingFlags.SOAK)
                 .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
                 .runs(this::rotate));
     }
@@ -71,7 +83,15 @@ final class RotationCommands implements CommandGroup {
             return List.of(new ReplaceExpiredAuthority(shared.clock(), passphrases));
         }
         return Phase.left(rotation).stream()
+                .filter(phase -> phase.number() <= line.get(UNTIL))
                 .<ClusterOperation>map(phase -> new RotateAuthority(phase, RollingFlags.rules(line), passphrases))
                 .toList();
+    }
+
+    private static int step(String word) throws BadValueException {
+        if (!word.matches("[123]")) {
+            throw new BadValueException("not 1, 2 or 3");
+        }
+        return Integer.parseInt(word);
     }
 }

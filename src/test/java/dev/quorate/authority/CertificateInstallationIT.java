@@ -11,6 +11,8 @@ import dev.quorate.operation.ClusterUp;
 import dev.quorate.operation.JoinedMembers;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.PlanOptions;
+import dev.quorate.pki.store.ClientBundle;
+import dev.quorate.pki.store.Exports;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.pki.store.StoreRenewals;
 import dev.quorate.plan.PlanListener;
@@ -21,6 +23,7 @@ import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.SteadyWriter;
 import dev.quorate.x509.Certificate;
 import dev.quorate.x509.FileNames;
+import dev.quorate.x509.PemFiles;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -71,10 +74,18 @@ class CertificateInstallationIT {
     @Test
     void aNewAuthorityRefusesNobodyAndLosesNoAcknowledgedWrite() throws Exception {
         Certificate old = store().authorityCertificate();
+        Path bundle = directory.resolve("kubeadm");
+        new Exports(store()).kubeadm(store().require("client"), bundle);
+        new ClientBundle(ClientBundle.Format.KUBEADM, "client", bundle).recordIn(store());
 
         try (SteadyWriter writer = writer("both-")) {
             run(rotate(Phase.TRUST_BOTH));
+            assertThat(PemFiles.certificates(bundle.resolve("etcd/ca.crt")))
+                    .hasSize(2)
+                    .contains(old);
             run(rotate(Phase.ISSUE));
+            assertThat(bundle.resolve("apiserver-etcd-client.crt"))
+                    .hasSameTextualContentAs(store().require("client").certificateFile());
             assertThat(cluster.missing(writer.end())).isEmpty();
             assertThat(writer.longestGap()).isLessThan(Duration.ofSeconds(8));
         }
@@ -84,6 +95,7 @@ class CertificateInstallationIT {
         }
 
         assertThat(store().authorityChain().certificates()).hasSize(1).doesNotContain(old);
+        assertThat(bundle.resolve("etcd/ca.crt")).hasSameTextualContentAs(store().authorityFile());
         assertThat(store().directory().resolve("next")).doesNotExist();
         assertThat(cluster.up().changes()).isZero();
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -54,7 +55,15 @@ record ExportedFile(Path file, byte[] content, Set<PosixFilePermission> permissi
         }
     }
 
-    private boolean isThere() throws IOException {
+    /** Whether the same users can read the file after {@code writer} has written it again. */
+    boolean keepsAccess(UserPrincipal writer) throws IOException {
+        return Files.notExists(file)
+                || (Files.isReadable(file)
+                        && Files.getOwner(file).equals(writer)
+                        && Files.getPosixFilePermissions(file).equals(permissions));
+    }
+
+    boolean isThere() throws IOException {
         return Files.isRegularFile(file)
                 && Arrays.equals(Files.readAllBytes(file), content)
                 && Files.getPosixFilePermissions(file).equals(permissions);

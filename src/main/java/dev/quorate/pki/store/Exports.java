@@ -11,6 +11,7 @@ import dev.quorate.x509.PemFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -30,8 +31,60 @@ public final class Exports {
 
     /** Writes key, certificate and authority to one PEM file with mode 0600. */
     public Path bundle(IssuedCertificate certificate, Path file) {
-        String text = keyText(certificate) + text(certificate.certificateFile()) + text(store.authorityFile());
-        return writePrivate(file, bytes(text));
+        write(pemFiles(certificate, file));
+        return file;
+    }
+
+    private List<ExportedFile> pemFiles(IssuedCertificate certificate, Path file) {
+        String text = keyText(certificate) + text(certificate.certificateFile()) + trusted();
+        return List.of(new ExportedFile(file, bytes(text), FolderFiles.PRIVATE));
+    }
+
+    /** The authorities that clients must trust: during a rotation, the old one and the new one. */
+    private String trusted() {
+        AuthorityRotation rotation = new AuthorityRotation(store, store.folder().clock());
+        return text(rotation.trustsFormer() ? rotation.trusted() : store.authorityFile());
+    }
+
+    /** Whether {@code bundle} can be written again as it is: it needs no passphrase, and nobody changed who may read it. */
+    public boolean canUpdate(ClientBundle bundle) {
+        return bundle.format() != ClientBundle.Format.PKCS12
+                && all(bundle, file -> file.keepsAccess(Files.getOwner(store.directory())));
+    }
+
+    /** Whether {@code bundle} has the present certificate and authorities. Requires {@link #canUpdate}. */
+    public boolean isCurrent(ClientBundle bundle) {
+        return all(bundle, ExportedFile::isThere);
+    }
+
+    /** Exports {@code bundle} again. Requires {@link #canUpdate}. */
+    public void update(ClientBundle bundle) {
+        write(files(bundle));
+    }
+
+    @FunctionalInterface
+    private interface FileCondition {
+        boolean holds(ExportedFile file) throws IOException;
+    }
+
+    private boolean all(ClientBundle bundle, FileCondition condition) {
+        try {
+            for (ExportedFile file : files(bundle)) {
+                if (!condition.holds(file)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            throw FolderFailures.of("read", bundle.target(), e);
+        }
+    }
+
+    private List<ExportedFile> files(ClientBundle bundle) {
+        IssuedCertificate certificate = store.require(bundle.certificate());
+        return bundle.format() == ClientBundle.Format.KUBEADM
+                ? kubeadmFiles(certificate, bundle.target())
+                : pemFiles(certificate, bundle.target());
     }
 
     /** Writes key, certificate and authority to one PKCS#12 file with mode 0600. */
@@ -58,13 +111,17 @@ public final class Exports {
      * {@code /etc/kubernetes/pki}: {@code etcd/ca.crt} and {@code apiserver-etcd-client.crt} with its key.
      */
     public void kubeadm(IssuedCertificate client, Path directory) {
-        byte[] authority = bytes(text(store.authorityFile()));
+        write(kubeadmFiles(client, directory));
+    }
+
+    private List<ExportedFile> kubeadmFiles(IssuedCertificate client, Path directory) {
+        byte[] authority = bytes(trusted());
         byte[] key = bytes(keyText(client));
         byte[] certificate = bytes(text(client.certificateFile()));
-        write(List.of(
+        return List.of(
                 new ExportedFile(directory.resolve("etcd").resolve("ca.crt"), authority, FolderFiles.PUBLIC),
                 new ExportedFile(directory.resolve("apiserver-etcd-client.key"), key, FolderFiles.PRIVATE),
-                new ExportedFile(directory.resolve("apiserver-etcd-client.crt"), certificate, FolderFiles.PUBLIC)));
+                new ExportedFile(directory.resolve("apiserver-etcd-client.crt"), certificate, FolderFiles.PUBLIC));
     }
 
     private static String keyText(IssuedCertificate certificate) {
