@@ -43,7 +43,11 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
         SharedServices shared = new SharedServices(
                 start.environment(), clock, new JetcdClients(), questions, new HostQuestions(questions));
         SnapshotFeature snapshots = new SnapshotFeature(shared);
-        ClusterFeature clusters = new ClusterFeature(shared, snapshots::save);
+        ClusterFeature clusters = new ClusterFeature(
+                shared,
+                snapshots::save,
+                new UpgradeFeature(shared, snapshots::save)::resume,
+                new AuthorityFeature(shared)::resume);
         Jobs jobs = new Jobs(shared::sessions, questions, clock);
         return new QuorateWiring(
                 shared,

@@ -5,7 +5,9 @@ import dev.quorate.command.CompletionKind;
 import dev.quorate.command.Invocation;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
+import dev.quorate.operation.KnownCluster;
 import dev.quorate.provision.step.member.RestartRules;
 import java.util.List;
 import java.util.Map;
@@ -36,5 +38,10 @@ public record AuthorityFeature(SharedServices shared) implements Feature {
         return Map.of(
                 CompletionKind.CERTIFICATE,
                 new CertificateNamesFinder(shared.sessions(), shared.home(), shared.clock()));
+    }
+
+    /** Continues the rotation of a CA. */
+    public void resume(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+        new RotationCommands(shared).run(line, cluster, order);
     }
 }

@@ -9,9 +9,11 @@ import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueType;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.RollingChange;
 import dev.quorate.operation.RollingFlags;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
@@ -65,11 +67,17 @@ final class RotationCommands implements CommandGroup {
     }
 
     private void rotate(Invocation line) throws Exception {
-        KnownCluster cluster = choice.cluster(line);
+        List<String> last = List.of(line.get(UNTIL).toString());
+        run(line, choice.cluster(line), new ChangeOrder(ChangeOrder.Kind.ROTATE_CA, last, line.get(RollingFlags.SOAK)));
+    }
+
+    void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
         AuthorityRotation rotation = new AuthorityRotation(cluster.pki(shared.clock()), shared.clock());
         rotation.requireSigner();
-        for (ClusterOperation step : steps(line, rotation)) {
-            shared.operations().run(line, cluster, step);
+        RollingChange change = new RollingChange(shared.operations(), order);
+        List<ClusterOperation> steps = steps(line, rotation, order);
+        for (ClusterOperation step : steps) {
+            change.run(line, cluster, step, step.equals(steps.getLast()));
             if (line.dryRun()) {
                 line.note("what follows can be shown once this is done");
                 return;
@@ -77,14 +85,15 @@ final class RotationCommands implements CommandGroup {
         }
     }
 
-    private List<ClusterOperation> steps(Invocation line, AuthorityRotation rotation) {
+    private List<ClusterOperation> steps(Invocation line, AuthorityRotation rotation, ChangeOrder order) {
         PassphraseSource passphrases = shared.passphrases().once(line);
         if (rotation.hasExpired()) {
             return List.of(new ReplaceExpiredAuthority(shared.clock(), passphrases));
         }
         return Phase.left(rotation).stream()
-                .filter(phase -> phase.number() <= line.get(UNTIL))
-                .<ClusterOperation>map(phase -> new RotateAuthority(phase, RollingFlags.rules(line), passphrases))
+                .filter(phase -> phase.number()
+                        <= Character.digit(order.arguments().getFirst().charAt(0), 10))
+                .<ClusterOperation>map(phase -> new RotateAuthority(phase, order.rules(line), passphrases))
                 .toList();
     }
 

@@ -9,6 +9,8 @@ import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.files.Sha256;
+import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterUp;
 import dev.quorate.operation.DriftView;
@@ -16,13 +18,16 @@ import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
 import dev.quorate.operation.PlanOptions;
 import dev.quorate.operation.PlanView;
+import dev.quorate.operation.RollingChange;
 import dev.quorate.operation.RollingFlags;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.Passphrases;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.session.ClusterContexts;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -150,7 +155,24 @@ public final class ClusterCommands implements CommandGroup {
     private void up(Invocation line) throws Exception {
         KnownCluster cluster = choice.cluster(line);
         cluster.remarks().forEach(line::note);
-        operations.get().run(line, cluster, new ClusterUp(options(line), this::arrive));
+        apply(line, cluster, orderOf(cluster));
+    }
+
+    private static ChangeOrder orderOf(KnownCluster cluster) {
+        String sum = Sha256.of(cluster.document().text().getBytes(StandardCharsets.UTF_8));
+        return new ChangeOrder(ChangeOrder.Kind.UP, List.of(sum), Duration.ZERO);
+    }
+
+    /** @throws OperatorException if {@code order} was given for another cluster file, whose changes this one would undo */
+    void apply(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+        if (!order.equals(orderOf(cluster))) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "'cluster up' was started with another cluster file than "
+                            + cluster.document().file(),
+                    "name that file with --file; or run 'cluster up' to apply this one");
+        }
+        new RollingChange(operations.get(), order).run(line, cluster, new ClusterUp(options(line), this::arrive), true);
     }
 
     private void arrive(Invocation line, KnownCluster cluster) throws Exception {
@@ -167,7 +189,16 @@ public final class ClusterCommands implements CommandGroup {
     private void restart(Invocation line) throws Exception {
         KnownCluster cluster = choice.cluster(line);
         RestartMembers restart = new RestartMembers(cluster.members(line.get(MEMBERS)), RollingFlags.rules(line));
-        operations.get().run(line, cluster, restart);
+        ChangeOrder order = new ChangeOrder(
+                ChangeOrder.Kind.RESTART,
+                List.copyOf(restart.members()),
+                restart.rules().soak());
+        new RollingChange(operations.get(), order).run(line, cluster, restart, true);
+    }
+
+    void resumeRestart(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+        RestartMembers restart = new RestartMembers(cluster.members(order.arguments()), order.rules(line), true);
+        new RollingChange(operations.get(), order).run(line, cluster, restart, true);
     }
 
     private void down(Invocation line) throws Exception {

@@ -5,6 +5,7 @@ import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CompletionKind;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.SnapshotTaker;
 import dev.quorate.output.View;
@@ -13,8 +14,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Commands for whole clusters: their files, their state, and changes to them. */
-public record ClusterFeature(SharedServices shared, SnapshotTaker snapshots) implements Feature {
+/**
+ * Commands for whole clusters: their files, their state, and changes to them.
+ *
+ * @param versionChanges continues upgrades and downgrades
+ * @param rotations continues the rotation of a CA
+ */
+public record ClusterFeature(
+        SharedServices shared,
+        SnapshotTaker snapshots,
+        ChangeOrder.Handler versionChanges,
+        ChangeOrder.Handler rotations)
+        implements Feature {
 
     private static final Duration NAME_SERVER_PATIENCE = Duration.ofSeconds(3);
 
@@ -24,13 +35,21 @@ public record ClusterFeature(SharedServices shared, SnapshotTaker snapshots) imp
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
         MemberChanges changes =
                 new MemberChanges(choice, shared::operations, shared::passphrases, shared::clusterContexts, snapshots);
+        ClusterCommands clusters =
+                new ClusterCommands(choice, shared::operations, shared::passphrases, shared::clusterContexts, status);
         return List.of(
                 new ClusterFileCommands(shared.home(), shared.sessions(), new SystemResolver(NAME_SERVER_PATIENCE)),
                 new ClusterExchangeCommands(
                         shared.home(), shared.sessions(), shared.thisMachine(), shared.clusterContexts()::connection),
                 adoptCommands(),
                 new StatusCommands(status),
-                new ClusterCommands(choice, shared::operations, shared::passphrases, shared::clusterContexts, status),
+                clusters,
+                new RollingCommands(choice, shared::operations, kind -> switch (kind) {
+                    case UP -> clusters::apply;
+                    case RESTART -> clusters::resumeRestart;
+                    case UPGRADE, DOWNGRADE -> versionChanges;
+                    case ROTATE_CA -> rotations;
+                }),
                 new ResizeCommands(changes),
                 new RebuildCommands(changes),
                 new MigrateCommands(changes));

@@ -144,7 +144,8 @@ final class ClusterHelp {
         one the plan waits until the member has caught up and the cluster has kept its leader for the time of --soak. A \
         member that is down is started.
 
-        If it is interrupted, run it again within an hour: members that were restarted already are left alone.
+        If it is interrupted, run it again within an hour: members that were restarted already are left alone. See also \
+            'cluster pause', 'cluster resume' and 'cluster abort'.
 
         Examples:
           cluster restart prod

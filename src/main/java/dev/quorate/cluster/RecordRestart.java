@@ -1,24 +1,37 @@
 package dev.quorate.cluster;
 
+import dev.quorate.operation.ChangeRecords;
+import dev.quorate.operation.OperationContext;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.Node;
-import dev.quorate.remote.FileAccess;
-import dev.quorate.remote.Host;
-import dev.quorate.remote.ServiceStatus.Running;
+import dev.quorate.provision.node.RestartCause;
+import dev.quorate.provision.node.RestartOrder;
+import dev.quorate.provision.step.host.KeepRecord;
+import dev.quorate.remote.ServiceStatus;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.Clock;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Records which processes a restart is to replace, unless an interrupted restart has already done so. */
-record RecordRestart(Host here, Path file, List<Node> nodes, Clock clock) implements Step {
+/** Records on the hosts which processes a restart is to replace, unless an interrupted restart has already done so. */
+final class RecordRestart implements Step {
+    /** After this time, the same command starts a new restart instead of continuing the old one. */
+    private static final Duration VALID = Duration.ofHours(1);
 
-    RecordRestart {
-        nodes = List.copyOf(nodes);
+    private final OperationContext cluster;
+    private final List<Node> nodes;
+    private final boolean resumed;
+    private volatile Map<String, Long> recorded = Map.of();
+
+    /** @param resumed whether to continue an interrupted restart however old it is */
+    RecordRestart(OperationContext cluster, List<Node> nodes, boolean resumed) {
+        this.cluster = cluster;
+        this.nodes = List.copyOf(nodes);
+        this.resumed = resumed;
     }
 
     @Override
@@ -28,30 +41,55 @@ record RecordRestart(Host here, Path file, List<Node> nodes, Clock clock) implem
 
     @Override
     public String target() {
-        return here.name();
+        return cluster.spec().name();
+    }
+
+    /** The reason to restart {@code node}, for a step after this one. */
+    RestartCause order(Node node) {
+        return () -> new RestartOrder(node, Optional.ofNullable(recorded.get(node.name()))).look();
     }
 
     @Override
-    public StepState inspect() {
-        return RestartRecord.read(file, nodes.stream().map(Node::name).collect(Collectors.toSet()), clock.instant())
-                .map(record -> StepState.done("continues the restart of " + record.ordered()))
-                .orElseGet(() -> StepState.needed("to go on where it is interrupted"));
+    public StepState inspect() throws InterruptedException {
+        for (Node node : nodes) {
+            Optional<RestartRecord> found = node.host()
+                    .files()
+                    .present(ChangeRecords.restart(node))
+                    .flatMap(file -> RestartRecord.parse(new String(file.content(), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList()))
+                    .filter(this::continues);
+            if (found.isPresent()) {
+                recorded = found.get().processes();
+                return StepState.done("continues the restart of " + found.get().ordered());
+            }
+        }
+        return StepState.needed("to go on where it is interrupted");
+    }
+
+    private boolean continues(RestartRecord record) {
+        return record.processes().keySet().equals(nodes.stream().map(Node::name).collect(Collectors.toSet()))
+                && (resumed
+                        || record.ordered()
+                                .isAfter(cluster.tools().clock().instant().minus(VALID)));
     }
 
     @Override
     public void apply() throws InterruptedException {
         Map<String, Long> processes = new LinkedHashMap<>();
         for (Node node : nodes) {
-            long process = node.host()
-                    .services()
-                    .status(node.service())
-                    .process()
-                    .map(Running::pid)
-                    .orElse(0L);
-            processes.put(node.name(), process);
+            processes.put(
+                    node.name(),
+                    node.host()
+                            .services()
+                            .status(node.service())
+                            .process()
+                            .map(ServiceStatus.Running::pid)
+                            .orElse(0L));
         }
-        here.files().makeDirectory(file.resolveSibling(""), FileAccess.PRIVATE_DIRECTORY);
-        String text = new RestartRecord(clock.instant(), processes).text();
-        here.files().write(file, text.getBytes(StandardCharsets.UTF_8), FileAccess.PRIVATE);
+        String text = new RestartRecord(cluster.tools().clock().instant(), processes).text();
+        for (Node node : nodes) {
+            new KeepRecord(node.host(), title(), ChangeRecords.restart(node), Optional.of(text)).apply();
+        }
     }
 }

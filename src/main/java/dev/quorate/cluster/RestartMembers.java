@@ -3,6 +3,7 @@ package dev.quorate.cluster;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Risk;
+import dev.quorate.operation.ChangeRecords;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.ClusterUp;
 import dev.quorate.operation.KnownCluster;
@@ -10,24 +11,26 @@ import dev.quorate.operation.OperationContext;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
 import dev.quorate.provision.node.Node;
-import dev.quorate.provision.node.RestartOrder;
 import dev.quorate.provision.step.host.KeepRecord;
 import dev.quorate.provision.step.member.ExpectedVotes;
 import dev.quorate.provision.step.member.RestartMember;
 import dev.quorate.provision.step.member.RestartRules;
 import dev.quorate.spec.NodeSpec;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Restarts members one after another while the others serve.
  *
  * @param members names of the members
+ * @param resumed whether to continue an interrupted restart however old it is
  */
-record RestartMembers(Set<String> members, RestartRules rules) implements ClusterOperation {
+record RestartMembers(Set<String> members, RestartRules rules, boolean resumed) implements ClusterOperation {
+
+    RestartMembers(Set<String> members, RestartRules rules) {
+        this(members, rules, false);
+    }
 
     RestartMembers {
         members = Set.copyOf(members);
@@ -47,19 +50,21 @@ record RestartMembers(Set<String> members, RestartRules rules) implements Cluste
             requireJoined(cluster);
             return List.of();
         }
+        RecordRestart record = new RecordRestart(cluster, chosen, resumed);
+        ExpectedVotes expected = new ExpectedVotes(chosen, List.of());
         return List.of(
-                Stage.of(new RecordRestart(
-                        cluster.tools().here(),
-                        cluster.home().restart(),
+                Stage.of(record),
+                Stage.oneByOne(
                         chosen,
-                        cluster.tools().clock())),
-                restart(cluster, chosen),
+                        node -> new RestartMember(node, List.of(record.order(node)), cluster.etcd(), expected, rules)),
                 Stage.of(cluster.awaitHealthy()),
-                Stage.of(new KeepRecord(
-                        cluster.tools().here(),
-                        "delete record of restart",
-                        cluster.home().restart(),
-                        Optional.empty())));
+                Stage.parallel(
+                        chosen,
+                        node -> new KeepRecord(
+                                node.host(),
+                                "delete record of restart",
+                                ChangeRecords.restart(node),
+                                Optional.empty())));
     }
 
     /** A member that has joined is missing from the plan only if its host cannot be used, which is reported anyway. */
@@ -76,23 +81,6 @@ record RestartMembers(Set<String> members, RestartRules rules) implements Cluste
                                     String.join(", ", members), cluster.spec().name()),
                     "'cluster up' adds it");
         }
-    }
-
-    private Stage restart(OperationContext cluster, List<Node> chosen) {
-        Set<String> names = chosen.stream().map(Node::name).collect(Collectors.toSet());
-        Map<String, Long> former = RestartRecord.read(
-                        cluster.home().restart(), names, cluster.tools().clock().instant())
-                .map(RestartRecord::processes)
-                .orElse(Map.of());
-        ExpectedVotes expected = new ExpectedVotes(chosen, List.of());
-        return Stage.oneByOne(
-                chosen,
-                node -> new RestartMember(
-                        node,
-                        List.of(new RestartOrder(node, Optional.ofNullable(former.get(node.name())))),
-                        cluster.etcd(),
-                        expected,
-                        rules));
     }
 
     @Override

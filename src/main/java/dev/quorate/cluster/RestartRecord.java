@@ -1,19 +1,11 @@
 package dev.quorate.cluster;
 
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.Failure;
-import dev.quorate.failure.OperatorException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -25,25 +17,8 @@ import java.util.stream.Collectors;
  */
 record RestartRecord(Instant ordered, Map<String, Long> processes) {
 
-    /** After this time, the same command starts a new restart instead of continuing the old one. */
-    private static final Duration VALID = Duration.ofHours(1);
-
-    /**
-     * Reads the interrupted restart of the same {@code members} from {@code file}; empty if there is none or it is too
-     * old.
-     */
-    static Optional<RestartRecord> read(Path file, Set<String> members, Instant now) {
-        try {
-            return Files.exists(file)
-                    ? parse(Files.readAllLines(file)).filter(record -> record.continuedBy(members, now))
-                    : Optional.empty();
-        } catch (IOException e) {
-            throw new OperatorException(Failure.of(ExitCode.IO, "cannot read " + file), e);
-        }
-    }
-
     /** Returns nothing if the file was truncated or edited. */
-    private static Optional<RestartRecord> parse(List<String> lines) {
+    static Optional<RestartRecord> parse(List<String> lines) {
         try {
             Map<String, Long> processes = new LinkedHashMap<>();
             for (String line : lines.subList(1, lines.size())) {
@@ -54,10 +29,6 @@ record RestartRecord(Instant ordered, Map<String, Long> processes) {
         } catch (DateTimeParseException | IllegalArgumentException | IndexOutOfBoundsException e) {
             return Optional.empty();
         }
-    }
-
-    private boolean continuedBy(Set<String> members, Instant now) {
-        return processes.keySet().equals(members) && ordered.plus(VALID).isAfter(now);
     }
 
     String text() {

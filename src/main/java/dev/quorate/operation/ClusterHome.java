@@ -35,9 +35,9 @@ public record ClusterHome(Path directory) {
         return Files.exists(adopted()) && Files.exists(joined());
     }
 
-    /** Records the processes that a restart is to replace, until the restart is complete. */
-    public Path restart() {
-        return directory.resolve("journal").resolve("restart");
+    /** Records a recovery until it is complete. */
+    public Path recovery() {
+        return directory.resolve("journal").resolve("recovery");
     }
 
     /** The cluster file that the hosts matched last: where members were before the file was changed. */

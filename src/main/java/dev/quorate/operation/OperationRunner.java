@@ -3,6 +3,7 @@ package dev.quorate.operation;
 import dev.quorate.audit.Auditor;
 import dev.quorate.audit.PlanAudit;
 import dev.quorate.command.Invocation;
+import dev.quorate.concurrent.ParallelWork;
 import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.etcd.KeptClients;
@@ -17,6 +18,7 @@ import dev.quorate.plan.PlanProgress;
 import dev.quorate.plan.PlanQuestions;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.PlanRunner;
+import dev.quorate.plan.StepGate;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.remote.Host;
 import dev.quorate.remote.ReadOnlyHost;
@@ -33,7 +35,8 @@ public final class OperationRunner {
     private static final int HOSTS_AT_ONCE = 16;
 
     /** Receives the progress and the questions of a running plan. */
-    private record Dialogue(PlanListener listener, PlanQuestions questions) {}
+    private record Dialogue(
+            PlanListener listener, PlanQuestions questions, Function<OperationContext, StepGate> gate) {}
 
     private final ClusterHosts hosts;
     private final OperationTools tools;
@@ -54,14 +57,28 @@ public final class OperationRunner {
      *     everything else is done
      */
     public void run(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
+        run(line, cluster, operation, _ -> StepGate.OPEN);
+    }
+
+    void run(
+            Invocation line,
+            KnownCluster cluster,
+            ClusterOperation operation,
+            Function<OperationContext, StepGate> gate)
+            throws Exception {
         try {
-            runOrShow(line, cluster, operation);
+            runOrShow(line, cluster, operation, gate);
         } catch (OperatorException e) {
             throw operation.explained(e);
         }
     }
 
-    private void runOrShow(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
+    private void runOrShow(
+            Invocation line,
+            KnownCluster cluster,
+            ClusterOperation operation,
+            Function<OperationContext, StepGate> gate)
+            throws Exception {
         String timestamp = tools.timestamp();
         if (line.dryRun()) {
             PlanReport report = preview(cluster, operation, timestamp);
@@ -70,15 +87,24 @@ public final class OperationRunner {
             return;
         }
         PlanReport report = ClusterLock.during(
-                cluster.home(), operation.name(), tools.clock(), () -> runAlone(line, cluster, operation, timestamp));
+                cluster.home(),
+                operation.name(),
+                tools.clock(),
+                () -> runAlone(line, cluster, operation, timestamp, gate));
         operation.done(line, cluster, report);
         report.requireClear();
     }
 
-    private PlanReport runAlone(Invocation line, KnownCluster cluster, ClusterOperation operation, String timestamp) {
+    private PlanReport runAlone(
+            Invocation line,
+            KnownCluster cluster,
+            ClusterOperation operation,
+            String timestamp,
+            Function<OperationContext, StepGate> gate) {
         if (!operation.asks()) {
             operation.begin(cluster);
-            return change(cluster, operation, timestamp, new Dialogue(new PlanLog(line::note), PlanQuestions.NONE));
+            return change(
+                    cluster, operation, timestamp, new Dialogue(new PlanLog(line::note), PlanQuestions.NONE, gate));
         }
         try (PlanProgress progress = new PlanProgress(line::note, tools.working())) {
             if (!line.assumeYes()) {
@@ -91,7 +117,7 @@ public final class OperationRunner {
                 }
             }
             operation.begin(cluster);
-            return change(cluster, operation, timestamp, new Dialogue(progress, question -> ask(line, question)));
+            return change(cluster, operation, timestamp, new Dialogue(progress, question -> ask(line, question), gate));
         }
     }
 
@@ -134,7 +160,8 @@ public final class OperationRunner {
      * them; the report lists them.
      */
     public PlanReport change(KnownCluster cluster, ClusterOperation operation, PlanListener listener) {
-        return change(cluster, operation, tools.timestamp(), new Dialogue(listener, PlanQuestions.NONE));
+        return change(
+                cluster, operation, tools.timestamp(), new Dialogue(listener, PlanQuestions.NONE, _ -> StepGate.OPEN));
     }
 
     private PlanReport change(KnownCluster cluster, ClusterOperation operation, String timestamp, Dialogue operator) {
@@ -148,8 +175,21 @@ public final class OperationRunner {
                     .require(member -> operation.needs(member, cluster));
             OperationContext context = new OperationContext(
                     cluster, members, survey.fit(), audited, with(clients, cluster), saved, timestamp);
-            return survey.before(
-                    () -> runner.run(plan(operation, context), audit.and(operator.listener()), operator.questions()));
+            return survey.before(() -> runner.run(
+                    plan(operation, context),
+                    audit.and(operator.listener()),
+                    operator.questions(),
+                    operator.gate().apply(context)));
+        }
+    }
+
+    /** Works on the records of a rolling change. Takes no lock: the console that runs the change may hold it. */
+    public <T> T withRecords(KnownCluster cluster, ParallelWork.Work<ChangeRecords, T> work)
+            throws InterruptedException {
+        try (Hosts open = hosts.open(cluster.spec())) {
+            PlanAudit audit = auditor.plan(cluster.spec().name());
+            List<NodeLayout> members = cluster.layouts(member -> audit.audited(open.of(member)));
+            return work.on(new ChangeRecords(OperationContext.nodes(members), tools.here(), cluster.home()));
         }
     }
 

@@ -69,6 +69,7 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
         List<Path> files = new ArrayList<>();
         layout.configurationFile().ifPresent(file -> files.add(file.path()));
         layout.profileFile().ifPresent(file -> files.add(file.path()));
+        files.add(ChangeRecords.directory(layout.node()));
         Path pki = cluster.home().pki();
         layout.certificates(pki, pki.resolve("ca.crt")).forEach(file -> files.add(file.target()));
         List<Path> directories = layout.directories().reversed().stream()

@@ -31,9 +31,9 @@
  * includes the stage {@code cluster.updateFile()}.
  *
  * <p>Only one console at a time can change a cluster: it holds a kernel lock on a file next to the cluster file, which
- * is released when the console ends, however it ends. Two operators with separate homes can still change a cluster at
- * the same time. There is no lock on hosts, because one left behind by a broken connection would block the console that
- * comes to repair things.
+ * is released when the console ends, however it ends. There is no lock on hosts, because one left behind by a broken
+ * connection would block the console that comes to repair things. Instead, a {@link dev.quorate.operation.RollingChange}
+ * is recorded there, and any console can pause it, abort it or take it over.
  *
  * <p>This package does not depend on any feature or on the shell. Features add operations.
  */

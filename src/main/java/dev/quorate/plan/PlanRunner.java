@@ -44,7 +44,12 @@ public final class PlanRunner {
 
     /** Like {@link #run(Plan, PlanListener)}, but asks {@code operator} the questions of the stages. */
     public PlanReport run(Plan plan, PlanListener listener, PlanQuestions operator) {
-        Manner changing = new Manner(_ -> StepRun::make, StageFailure::of, true, operator);
+        return run(plan, listener, operator, StepGate.OPEN);
+    }
+
+    /** Like {@link #run(Plan, PlanListener, PlanQuestions)}, but every change must pass {@code gate}. */
+    public PlanReport run(Plan plan, PlanListener listener, PlanQuestions operator, StepGate gate) {
+        Manner changing = new Manner(_ -> run -> run.make(gate), StageFailure::of, true, operator);
         try (PlanMeter meter = new PlanMeter()) {
             return take(plan, new OneAtATime(listener, meter), changing);
         }

@@ -38,9 +38,9 @@ final class StepRun {
     }
 
     /** Inspects the target, changes it if needed, and inspects it again. */
-    StepOutcome make() throws InterruptedException {
+    StepOutcome make(StepGate gate) throws InterruptedException {
         start = clock.instant();
-        return finish(takeTo(this::applied));
+        return finish(takeTo(state -> applied(state, gate)));
     }
 
     /**
@@ -96,13 +96,14 @@ final class StepRun {
         }
     }
 
-    private StepOutcome applied(StepState open) throws InterruptedException {
+    private StepOutcome applied(StepState open, StepGate gate) throws InterruptedException {
         if (open instanceof StepState.UnknownUntil later) {
             return failed(open, OperatorException.of(ExitCode.ERROR, stillOpen(later)));
         }
         if (checkpoint.heldUp()) {
-            return takeTo(this::applied);
+            return takeTo(state -> applied(state, gate));
         }
+        gate.before(step);
         listener.stepApplying(step);
         step.apply();
         return switch (step.inspect()) {

@@ -91,6 +91,11 @@ record RunningVersions(ClusterState state, String cluster, Map<String, Set<Strin
         return member.status().map(EndpointStatus::version).flatMap(EtcdVersion::parse);
     }
 
+    /** Whether members can change to {@code version} by their binary alone, as they can go back in an unfinished upgrade. */
+    boolean accepts(EtcdVersion version) {
+        return cluster.equals(version.minorVersion());
+    }
+
     /** Whether every member responds and runs {@code version}. */
     boolean allRun(EtcdVersion version) {
         return state.members().stream().allMatch(member -> version(member).equals(Optional.of(version)));

@@ -11,9 +11,11 @@ import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
+import dev.quorate.operation.RollingChange;
 import dev.quorate.operation.RollingFlags;
 import dev.quorate.operation.SnapshotTaker;
 import dev.quorate.passphrase.SudoFlags;
@@ -87,12 +89,20 @@ public final class UpgradeCommands implements CommandGroup {
 
     private void change(Invocation line, Direction direction) throws Exception {
         EtcdVersion target = VersionLadder.version(line.get(VERSION));
-        KnownCluster cluster = choice.cluster(line);
+        ChangeOrder.Kind kind = direction == Direction.UP ? ChangeOrder.Kind.UPGRADE : ChangeOrder.Kind.DOWNGRADE;
+        run(line, choice.cluster(line), new ChangeOrder(kind, List.of(target.toString()), line.get(RollingFlags.SOAK)));
+    }
+
+    void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+        Direction direction = order.kind() == ChangeOrder.Kind.UPGRADE ? Direction.UP : Direction.DOWN;
+        EtcdVersion target = VersionLadder.version(order.arguments().getFirst());
         try (EtcdClient client = clients.connect(operations.get().connection(cluster))) {
-            EtcdVersion from = RunningVersions.look(client).from(direction);
+            RunningVersions running = RunningVersions.look(client);
+            EtcdVersion from = running.from(direction);
             requireDirection(from, target, direction);
-            new VersionRunner(operations.get(), direction, snapshots)
-                    .run(line, cluster, from, VersionLadder.between(from, target));
+            List<EtcdVersion> ladder = running.accepts(target) ? List.of(target) : VersionLadder.between(from, target);
+            new VersionRunner(new RollingChange(operations.get(), order), order.rules(line), direction, snapshots)
+                    .run(line, cluster, from, ladder);
         }
     }
 

@@ -1,9 +1,12 @@
 package dev.quorate.upgrade;
 
 import dev.quorate.command.CommandGroup;
+import dev.quorate.command.Invocation;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
+import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.SnapshotTaker;
 import java.util.List;
 
@@ -12,7 +15,16 @@ public record UpgradeFeature(SharedServices shared, SnapshotTaker snapshots) imp
 
     @Override
     public List<CommandGroup> commands() {
-        return List.of(new UpgradeCommands(
-                new ClusterChoice(shared.home(), shared.sessions()), shared::operations, shared.clients(), snapshots));
+        return List.of(group());
+    }
+
+    /** Continues an upgrade or a downgrade. */
+    public void resume(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+        group().run(line, cluster, order);
+    }
+
+    private UpgradeCommands group() {
+        return new UpgradeCommands(
+                new ClusterChoice(shared.home(), shared.sessions()), shared::operations, shared.clients(), snapshots);
     }
 }

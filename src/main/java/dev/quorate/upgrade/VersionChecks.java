@@ -45,7 +45,7 @@ final class VersionChecks {
      * downgrade only if all members report their version.
      */
     private static void everyMemberAnswers(Subject subject, Findings findings) {
-        boolean agreed = subject.running().cluster().equals(subject.target().minorVersion());
+        boolean agreed = subject.running().accepts(subject.target());
         for (MemberState member : subject.members()) {
             if (member.status().isPresent()) {
                 continue;
@@ -111,6 +111,9 @@ final class VersionChecks {
 
     private static void checkStep(String member, EtcdVersion version, Subject subject, Findings findings) {
         Optional<VersionStep> step = VersionSteps.known().between(version, subject.target());
+        if (step.isEmpty() && subject.running().accepts(subject.target())) {
+            return;
+        }
         if (step.isEmpty()) {
             findings.blocker(
                     "%s runs %s, and etcd takes one minor version at a time".formatted(member, version),

@@ -3,16 +3,16 @@ package dev.quorate.upgrade;
 import dev.quorate.command.Invocation;
 import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.operation.KnownCluster;
-import dev.quorate.operation.OperationRunner;
-import dev.quorate.operation.RollingFlags;
+import dev.quorate.operation.RollingChange;
 import dev.quorate.operation.SnapshotTaker;
+import dev.quorate.provision.step.member.RestartRules;
 import dev.quorate.upgrade.Rung.Direction;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Changes the version of a cluster step by step. Each step is an operation that the operator confirms. */
-record VersionRunner(OperationRunner operations, Direction direction, SnapshotTaker snapshots) {
+record VersionRunner(RollingChange change, RestartRules rules, Direction direction, SnapshotTaker snapshots) {
 
     /** @param ladder the versions to change to after {@code from}, in order */
     void run(Invocation line, KnownCluster cluster, EtcdVersion from, List<EtcdVersion> ladder) throws Exception {
@@ -27,19 +27,20 @@ record VersionRunner(OperationRunner operations, Direction direction, SnapshotTa
                 return;
             }
             current = new VersionedFile(current).with(version);
-            take(line, current, VersionSteps.known().between(before, version), version);
+            Optional<VersionStep> step = VersionSteps.known().between(before, version);
+            step.ifPresent(known -> explain(line, known));
+            change.run(
+                    line,
+                    current,
+                    new ChangeVersion(new Rung(version, direction), step, rules, snapshots),
+                    version.equals(ladder.getLast()));
             before = version;
         }
     }
 
-    private void take(Invocation line, KnownCluster cluster, Optional<VersionStep> step, EtcdVersion version)
-            throws Exception {
-        step.ifPresent(known -> {
-            line.note("with etcd " + known.to() + ":");
-            known.changes().forEach(change -> line.note("  " + change));
-        });
-        Rung rung = new Rung(version, direction);
-        operations.run(line, cluster, new ChangeVersion(rung, step, RollingFlags.rules(line), snapshots));
+    private static void explain(Invocation line, VersionStep step) {
+        line.note("with etcd " + step.to() + ":");
+        step.changes().forEach(change -> line.note("  " + change));
     }
 
     private static String joined(List<EtcdVersion> versions) {

@@ -64,7 +64,8 @@ class RestartMembersIT {
         assertThat(order).hasSize(3).last().isEqualTo(leader);
         assertThat(processes())
                 .allSatisfy((name, process) -> assertThat(process).isNotEqualTo(before.get(name)));
-        assertThat(cluster.known().home().restart()).doesNotExist();
+        assertThat(cluster.host("etcd1").root().resolve("run/quorate-etcd/restart"))
+                .doesNotExist();
     }
 
     @Test
@@ -96,7 +97,8 @@ class RestartMembersIT {
 
         assertThat(order).hasSize(1);
         restart(RestartRules.USUAL, PlanListener.NONE);
-        assertThat(cluster.known().home().restart()).doesNotExist();
+        assertThat(cluster.host("etcd1").root().resolve("run/quorate-etcd/restart"))
+                .doesNotExist();
     }
 
     private static void kill(String member) {

@@ -35,7 +35,7 @@ record RecoveryRecord(Instant begun, String subject, String mark, String token, 
     }
 
     static Path file(ClusterHome home) {
-        return home.restart().resolveSibling("recovery");
+        return home.recovery();
     }
 
     /** Ends the recovery: the next one begins anew. Belongs after the operator was told that it is complete. */

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Records on the operator's machine what cannot be read from the hosts again, or deletes the record.
+ * Records in a file what cannot be found out again, or deletes the record.
  *
  * @param title the title of the step: {@code remember which members joined}
  * @param content empty to delete the record

@@ -1,0 +1,166 @@
+package dev.quorate.operation;
+
+import dev.quorate.command.Invocation;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.Failure;
+import dev.quorate.failure.OperatorException;
+import dev.quorate.plan.Step;
+import dev.quorate.plan.StepGate;
+import dev.quorate.provision.node.Node;
+import dev.quorate.provision.step.member.RestartMember;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the operations of one command so that any console can pause, abort or continue them. The command is recorded on the hosts
+ * before its first change. The record is read again before each operation and before each member is restarted: the command stops
+ * there if it was paused or aborted, or if another console has taken it over. So a killed console leaves no lock behind.
+ */
+public final class RollingChange {
+    private final OperationRunner operations;
+    private final ChangeOrder order;
+    private final String run = UUID.randomUUID().toString();
+
+    /** The members whose hosts have the record of this run. */
+    private Set<String> recorded = Set.of();
+
+    public RollingChange(OperationRunner operations, ChangeOrder order) {
+        this.operations = operations;
+        this.order = order;
+    }
+
+    /**
+     * Runs the next operation of the command, as {@link OperationRunner#run} does.
+     *
+     * @param last whether the command is complete after it, so that its record is deleted
+     * @throws OperatorException also if the command must stop, or another one is paused
+     */
+    public void run(Invocation line, KnownCluster cluster, ClusterOperation operation, boolean last) throws Exception {
+        if (cluster.isNew() || line.dryRun()) {
+            operations.run(line, cluster, operation);
+            return;
+        }
+        try {
+            operations.run(line, cluster, operation, context -> new Gate(line, context));
+        } catch (Stop stop) {
+            throw new OperatorException(stop.failure, stop);
+        }
+        if (last) {
+            operations.withRecords(cluster, this::finish);
+        }
+    }
+
+    /** A run that had nothing left to do also ends the interrupted one that it repeats. */
+    private boolean finish(ChangeRecords records) throws InterruptedException {
+        boolean own = records.read().stream()
+                .anyMatch(copy -> recorded.isEmpty()
+                        ? copy.order().title().equals(order.title())
+                        : copy.run().equals(run));
+        if (own) {
+            records.delete();
+        }
+        return own;
+    }
+
+    /** Decides before each change of one operation whether it may be made. */
+    private final class Gate implements StepGate {
+        private final Invocation line;
+        private final OperationContext cluster;
+        private boolean passed;
+
+        Gate(Invocation line, OperationContext cluster) {
+            this.line = line;
+            this.cluster = cluster;
+        }
+
+        @Override
+        public synchronized void before(Step step) throws InterruptedException {
+            if (!step.changes()) {
+                return;
+            }
+            if (recorded.isEmpty()) {
+                claim(records(_ -> true));
+            } else if (!passed || step instanceof RestartMember || step instanceof SwitchMember) {
+                check(step);
+            }
+            passed = true;
+        }
+
+        private void check(Step next) throws InterruptedException {
+            String what = "%s stopped before '%s' on %s: ".formatted(order.title(), next.title(), next.target());
+            List<ChangeRecord> copies = records(recorded::contains).read();
+            if (copies.isEmpty()) {
+                throw new Stop(Failure.of(
+                        ExitCode.ERROR, what + "it was taken over by another console, or all hosts were rebooted"));
+            }
+            copies.forEach(copy -> requireRunning(copy, what));
+        }
+
+        private ChangeRecords records(Predicate<String> members) {
+            List<Node> nodes = OperationContext.nodes(cluster.current()).stream()
+                    .filter(node -> members.test(node.name()))
+                    .toList();
+            return new ChangeRecords(nodes, cluster.tools().here(), cluster.home());
+        }
+
+        private void claim(ChangeRecords records) throws InterruptedException {
+            String console = records.console();
+            records.open().ifPresent(other -> takeOver(other, console));
+            recorded =
+                    records.write(new ChangeRecord(order, ChangeRecord.State.RUNNING, run, console)).members().stream()
+                            .map(Node::name)
+                            .collect(Collectors.toSet());
+        }
+
+        /** A change from this console's own folder is known to have ended, because this console holds the lock. */
+        private void takeOver(ChangeRecord other, String console) {
+            boolean paused = other.state() == ChangeRecord.State.PAUSED;
+            boolean elsewhere = !paused && !other.console().equals(console);
+            if (other.order().kind() != order.kind() && (paused || elsewhere)) {
+                throw new Stop(new Failure(
+                        "'%s' is not finished: it was %s by %s"
+                                .formatted(other.order().title(), paused ? "paused" : "started", other.console()),
+                        "finish it with 'cluster resume %1$s', or end it with 'cluster abort %1$s'"
+                                .formatted(cluster.spec().name()),
+                        ExitCode.ERROR));
+            }
+            if (elsewhere) {
+                line.note("taking over from %s; if that console still runs, it stops before the next member"
+                        .formatted(other.console()));
+            }
+        }
+
+        private void requireRunning(ChangeRecord copy, String what) {
+            String name = cluster.spec().name();
+            if (!copy.run().equals(run)) {
+                throw new Stop(Failure.of(ExitCode.ERROR, what + "taken over by " + copy.console()));
+            }
+            switch (copy.state()) {
+                case RUNNING -> {}
+                case PAUSED ->
+                    throw new Stop(new Failure(
+                            what + "paused by " + copy.console(),
+                            "to continue: cluster resume " + name,
+                            ExitCode.ERROR));
+                case ABORTED ->
+                    throw new Stop(new Failure(
+                            what + "aborted by " + copy.console(),
+                            "to see what is left: cluster drift " + name,
+                            ExitCode.ERROR));
+            }
+        }
+    }
+
+    /** Ends a plan between two steps, neither of which has failed. */
+    private static final class Stop extends RuntimeException {
+        private final Failure failure;
+
+        Stop(Failure failure) {
+            super(failure.what());
+            this.failure = failure;
+        }
+    }
+}
