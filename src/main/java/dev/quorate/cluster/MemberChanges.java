@@ -24,7 +24,10 @@ record MemberChanges(
     }
 
     /** Lets the saved connection follow members that have new addresses. */
-    void updateConnection(KnownCluster changed) {
+    void updateConnection(Invocation line, KnownCluster changed) {
+        if (line.dryRun()) {
+            return;
+        }
         contexts.get().update(changed.spec().name(), operations.get().connection(changed));
     }
 }

@@ -90,8 +90,6 @@ final class MigrateCommands implements CommandGroup {
         ReplaceMember replacement =
                 new ReplaceMember("cluster migrate", before.member(member), wanted, options, changes.snapshots());
         changes.operations().get().run(line, moved, replacement);
-        if (!line.dryRun()) {
-            changes.updateConnection(moved);
-        }
+        changes.updateConnection(line, moved);
     }
 }

@@ -4,7 +4,9 @@ import dev.quorate.guard.Risk;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.ClusterStages;
 import dev.quorate.operation.JoinedMembers;
+import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.LeaveStages;
+import dev.quorate.operation.ObsoleteRules;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.operation.PlanOptions;
 import dev.quorate.operation.SnapshotTaker;
@@ -12,10 +14,12 @@ import dev.quorate.plan.Deferred;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
+import dev.quorate.provision.found.CompareCertificates;
 import dev.quorate.provision.node.HostNeeds;
 import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.step.host.CheckBinaries;
 import dev.quorate.provision.step.host.CheckHost;
-import dev.quorate.spec.ClusterSpec;
+import dev.quorate.spec.EtcdSpec;
 import dev.quorate.spec.MemberSettings.State;
 import dev.quorate.spec.NodeSpec;
 import java.util.ArrayList;
@@ -36,43 +40,79 @@ import java.util.concurrent.atomic.AtomicBoolean;
 record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions options, SnapshotTaker snapshots)
         implements ClusterOperation {
 
+    /** The other hosts get the member's address in their firewall rules, profiles and certificates, if they answer. */
     @Override
-    public List<NodeSpec> hosts(ClusterSpec cluster) {
-        return List.of(member);
+    public boolean needs(NodeSpec host, KnownCluster cluster) {
+        return host.equals(member);
     }
 
     @Override
     public Optional<Step> check(NodeLayout layout, Set<String> unreachable) {
+        if (!layout.member().equals(member)) {
+            return Optional.empty();
+        }
         HostNeeds needs = options.park() || old.equals(member) ? layout.needs().whateverData() : layout.needs();
         return Optional.of(new CheckHost(layout.withoutData().node(), needs.withoutPortsOf(unreachable)));
     }
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
+        if (cluster.reached().stream().noneMatch(layout -> layout.member().equals(member))) {
+            return List.of(); // its host is reported
+        }
         boolean leaves = JoinedMembers.of(cluster.home()).has(member.name());
         OperationContext joining = cluster.joining(cluster.layout(member, State.EXISTING));
         // check() has refused data that must not be moved aside
         ClusterStages stages =
                 new ClusterStages(joining, new PlanOptions(true, options.outage(), options.passphrases()));
+        OperationContext staying = joining.only(cluster.current().stream()
+                .filter(other -> !other.member().equals(member))
+                .toList());
+        ClusterStages others = new ClusterStages(staying, options);
         return Stage.sequence(
+                List.of(staying.checkAuthority(), checkSupplied(joining).onlyIf(leaves)),
                 leaves ? leave(cluster) : List.of(),
                 List.of(
+                        ObsoleteRules.afterLeaving(old, staying),
                         cluster.updateFile(),
                         stages.parkLeftovers().onlyIf(!old.equals(member)),
-                        stages.parkFormerData(),
-                        stages.importAuthority(),
-                        stages.issueCertificates(),
-                        stages.fetchEtcd(),
-                        stages.installEtcd(),
-                        stages.createUsers(),
-                        stages.admitUsers(),
-                        stages.prepareDirectories(),
-                        stages.distributeCertificates(),
-                        stages.recordInstallations(),
-                        stages.configureFirewalls(),
-                        stages.writeProfiles(),
-                        stages.installTools()),
+                        stages.parkFormerData()),
+                install(stages),
+                List.of(
+                        others.distributeCertificates(),
+                        others.recordInstallations(),
+                        others.configureFirewalls(),
+                        others.writeProfiles()),
                 afterLeaving(cluster, stages.joinMembers()));
+    }
+
+    /** Checks what the plan cannot install while the member is still in the cluster. */
+    private static Stage checkSupplied(OperationContext joining) {
+        NodeLayout layout = joining.reached().getFirst();
+        List<Step> checks = new ArrayList<>();
+        if (joining.spec().etcd().source() instanceof EtcdSpec.Source.Present) {
+            checks.add(new CheckBinaries(layout.node()));
+        }
+        if (joining.keepsCertificates()) {
+            checks.add(new CompareCertificates(layout, joining.tools().clock()));
+        }
+        return new Stage("check host", Stage.Order.PARALLEL, checks);
+    }
+
+    private static List<Stage> install(ClusterStages stages) {
+        return List.of(
+                stages.importAuthority(),
+                stages.issueCertificates(),
+                stages.fetchEtcd(),
+                stages.installEtcd(),
+                stages.createUsers(),
+                stages.admitUsers(),
+                stages.prepareDirectories(),
+                stages.distributeCertificates(),
+                stages.recordInstallations(),
+                stages.configureFirewalls(),
+                stages.writeProfiles(),
+                stages.installTools());
     }
 
     private List<Stage> leave(OperationContext cluster) {

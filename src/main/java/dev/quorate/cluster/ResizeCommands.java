@@ -11,6 +11,7 @@ import dev.quorate.command.ValueTypes;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterUp;
 import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.PlanOptions;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.spec.NodeSpec;
@@ -74,6 +75,7 @@ final class ResizeCommands implements CommandGroup {
                               cluster shrink etcd5\
                             """)
                         .arguments(MEMBER, ClusterChoice.NAME)
+                        .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
                         .runs(this::shrink));
     }
 
@@ -95,8 +97,8 @@ final class ResizeCommands implements CommandGroup {
         ReplaceMember replacement = new ReplaceMember(
                 "member replace", old, changed.member(old.name()), changes.options(line), changes.snapshots());
         changes.operations().get().run(line, changed, replacement);
-        if (!line.dryRun() && !changed.equals(cluster)) {
-            changes.updateConnection(changed);
+        if (line.given(HOST)) {
+            changes.updateConnection(line, changed);
         }
     }
 
@@ -107,11 +109,24 @@ final class ResizeCommands implements CommandGroup {
                 ? cluster
                 : cluster.with(text -> text.withMember(member));
         changes.operations().get().run(line, larger, new ClusterUp(changes.options(line)));
+        changes.updateConnection(line, larger);
     }
 
     private void shrink(Invocation line) throws Exception {
         KnownCluster cluster = changes.choice().cluster(line);
         NodeSpec member = cluster.member(line.get(MEMBER));
-        changes.operations().get().run(line, cluster, new ShrinkCluster(member, changes.snapshots()));
+        changes.operations()
+                .get()
+                .run(
+                        line,
+                        cluster,
+                        new ShrinkCluster(
+                                member,
+                                new PlanOptions(
+                                        false,
+                                        false,
+                                        changes.passphrases().get().once(line)),
+                                changes.snapshots()));
+        changes.updateConnection(line, changes.choice().cluster(line));
     }
 }

@@ -2,37 +2,76 @@ package dev.quorate.cluster;
 
 import dev.quorate.guard.Risk;
 import dev.quorate.operation.ClusterOperation;
+import dev.quorate.operation.ClusterStages;
+import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.LeaveStages;
+import dev.quorate.operation.ObsoleteRules;
 import dev.quorate.operation.OperationContext;
+import dev.quorate.operation.PlanOptions;
 import dev.quorate.operation.SnapshotTaker;
+import dev.quorate.pki.store.IssueMode;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.spec.ClusterSpec;
+import dev.quorate.spec.FirewallSpec;
 import dev.quorate.spec.MemberSettings.State;
 import dev.quorate.spec.NodeSpec;
+import dev.quorate.spec.file.ClusterText;
 import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Removes a member from its cluster, from its host and from the cluster file, even if its host is lost for good. */
-record ShrinkCluster(NodeSpec member, SnapshotTaker snapshots) implements ClusterOperation {
+record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapshots) implements ClusterOperation {
 
     @Override
     public String name() {
         return "cluster shrink";
     }
 
-    /** No host needs to be reachable: the member's may be lost, and the others are not changed. */
+    /** The member's own host may be lost. The others are changed only if something on them has its address. */
     @Override
     public List<NodeSpec> hosts(ClusterSpec cluster) {
-        return List.of();
+        boolean named = cluster.firewall().kind() != FirewallSpec.Kind.NONE
+                || cluster.profile().isPresent()
+                || sharesNames(cluster);
+        return cluster.members().stream()
+                .filter(other -> named && !other.equals(member))
+                .toList();
+    }
+
+    private static boolean sharesNames(ClusterSpec cluster) {
+        return !Set.of(IssueMode.PER_MEMBER, IssueMode.COMBINED)
+                .contains(cluster.certificates().mode());
+    }
+
+    @Override
+    public boolean needs(NodeSpec other, KnownCluster cluster) {
+        return false;
     }
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
         List<NodeLayout> others = cluster.currentBut(member.name());
+        LeaveStages leaving = new LeaveStages(cluster, cluster.layout(member, State.NEW), others, snapshots);
+        UnaryOperator<ClusterText> without = text -> text.withoutMember(member.name());
+        OperationContext smaller = cluster.with(without);
+        OperationContext staying = smaller.only(smaller.current());
+        ClusterStages stages = new ClusterStages(staying, options);
         return Stage.sequence(
-                new LeaveStages(cluster, cluster.layout(member, State.NEW), others, snapshots).leavingTheHost(),
-                List.of(cluster.updateFile(text -> text.withoutMember(member.name()))));
+                leaving.leavingTheHost(),
+                sharesNames(cluster.spec()) && !staying.keepsCertificates()
+                        ? List.of(
+                                staying.checkAuthority(),
+                                stages.issueCertificates(),
+                                stages.distributeCertificates(),
+                                stages.recordInstallations())
+                        : List.of(),
+                List.of(
+                        ObsoleteRules.afterLeaving(member, staying),
+                        stages.writeProfiles(),
+                        cluster.updateFile(without)));
     }
 
     @Override

@@ -78,7 +78,7 @@ public final class ClusterStages {
     }
 
     private MemberSteps steps(NodeLayout layout) {
-        Step certificates = keepsCertificates()
+        Step certificates = cluster.keepsCertificates()
                 ? new CompareCertificates(layout, cluster.tools().clock())
                 : new DistributeCertificates(layout.host(), files(layout), this::awaited);
         return MemberSteps.of(
@@ -138,7 +138,7 @@ public final class ClusterStages {
     public Stage importAuthority() {
         return Stage.of(authoritySource()
                         .map(from -> new TakeInAuthority(spec.name(), pki, from, options.passphrases())))
-                .onlyIf(!keepsCertificates());
+                .onlyIf(!cluster.keepsCertificates());
     }
 
     public Stage issueCertificates() {
@@ -146,7 +146,7 @@ public final class ClusterStages {
         Optional<AuthorityRequest> made = authoritySource().isPresent() ? Optional.empty() : Optional.of(request);
         return Stage.of(new IssueCertificates(
                         spec.name(), pki, new IssueCertificates.Signer(made, options.passphrases()), requests()))
-                .onlyIf(!keepsCertificates());
+                .onlyIf(!cluster.keepsCertificates());
     }
 
     /** Downloads or unpacks etcd for the hosts, on this machine. */
@@ -191,7 +191,7 @@ public final class ClusterStages {
 
     /** Records which certificates are on which host. */
     public Stage recordInstallations() {
-        if (keepsCertificates()) {
+        if (cluster.keepsCertificates()) {
             return Stage.NONE;
         }
         Map<String, List<NodeFile>> files = new LinkedHashMap<>();
@@ -344,16 +344,6 @@ public final class ClusterStages {
 
     private List<Host> hosts() {
         return reached.stream().map(NodeLayout::host).toList();
-    }
-
-    /**
-     * Whether the hosts keep the certificates they have. This is so in an adopted cluster for which no certificate was
-     * issued here, unless a new member needs one and there is a CA to sign it.
-     */
-    private boolean keepsCertificates() {
-        boolean newcomers = cluster.all().stream().anyMatch(NodeLayout::joins);
-        boolean signer = pki.hasAuthority() || authoritySource().isPresent();
-        return cluster.home().isAdopted() && pki.certificates().isEmpty() && !(newcomers && signer);
     }
 
     /** The files of certificates and keys that are still to be issued. */

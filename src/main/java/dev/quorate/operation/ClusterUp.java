@@ -63,7 +63,8 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
                         stages.startMembers(),
                         stages.moveMembers(),
                         stages.awaitHealthy(),
-                        stages.rememberMembers()),
+                        stages.rememberMembers(),
+                        ObsoleteRules.afterEdit(cluster)),
                 dropFormerAddresses(cluster),
                 stages.joinMembers(),
                 List.of(stages.restartOutdated(), stages.writeAndRead()));

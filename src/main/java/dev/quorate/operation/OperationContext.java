@@ -5,6 +5,7 @@ import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.plan.Stage;
 import dev.quorate.provision.found.CheckAuthority;
+import dev.quorate.provision.node.MemberMove;
 import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.node.RunningCluster;
@@ -56,6 +57,26 @@ public record OperationContext(
                 .map(each -> each.member().name().equals(member.member().name()) ? member : each)
                 .toList();
         return new OperationContext(cluster, members, List.of(member), hosts, tools, saved, timestamp);
+    }
+
+    /** The same cluster with {@code members} as the only ones to work on. */
+    public OperationContext only(List<NodeLayout> members) {
+        return new OperationContext(cluster, all, members, hosts, tools, saved, timestamp);
+    }
+
+    /** The same hosts, with {@code change} made to the cluster file. */
+    public OperationContext with(UnaryOperator<ClusterText> change) {
+        KnownCluster changed = cluster.with(change);
+        List<NodeLayout> members = changed.layouts(hosts);
+        List<NodeSpec> fit = reached.stream().map(NodeLayout::member).toList();
+        return new OperationContext(
+                changed,
+                members,
+                members.stream().filter(layout -> fit.contains(layout.member())).toList(),
+                hosts,
+                tools,
+                saved,
+                timestamp);
     }
 
     /** The same cluster after all members have moved to the places of the cluster file. */
@@ -136,6 +157,22 @@ public record OperationContext(
         List<NodeSpec> served = members.stream().map(NodeLayout::member).toList();
         ClusterSpec serving = served.isEmpty() ? spec() : spec().withMembers(served);
         return ClientSettings.of(serving, home(), pki(), saved);
+    }
+
+    /**
+     * Whether the hosts keep the certificates they have. This is so in an adopted cluster for which no certificate was issued
+     * here, unless a member that is new, renamed or has a new address needs one and there is a CA to sign it.
+     */
+    public boolean keepsCertificates() {
+        if (!home().isAdopted() || !pki().certificates().isEmpty()) {
+            return false;
+        }
+        boolean needed = all.stream()
+                .anyMatch(member -> member.joins()
+                        || member.move().filter(MemberMove::changesNames).isPresent());
+        boolean signer = pki().hasAuthority()
+                || spec().certificates().authority().source().isPresent();
+        return !(needed && signer);
     }
 
     /** Checks that the members trust the CA of this machine. Left out until there are both. */

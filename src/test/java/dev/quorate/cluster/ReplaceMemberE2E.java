@@ -108,7 +108,7 @@ class ReplaceMemberE2E {
         KnownCluster cluster = cluster();
         NodeSpec gone = cluster.member("etcd3");
 
-        assertKeepsWrites(() -> change(cluster, new ShrinkCluster(gone, LocalCluster::save)));
+        assertKeepsWrites(() -> change(cluster, new ShrinkCluster(gone, OPTIONS, LocalCluster::save)));
 
         assertThat(voters()).containsExactlyInAnyOrder("etcd1", "etcd2");
         assertThat(cluster().spec().member("etcd3")).isEmpty();

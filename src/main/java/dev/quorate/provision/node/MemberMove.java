@@ -35,6 +35,11 @@ public record MemberMove(Node former, Node node) {
                                 .equals(node.settings().get(place)));
     }
 
+    /** Whether its certificates need other names or addresses. */
+    public boolean changesNames() {
+        return !former.name().equals(node.name()) || !formerHosts().isEmpty();
+    }
+
     /** Where the data of the member may be. */
     public List<Path> data() {
         return Stream.of(node, former).map(Node::data).distinct().toList();

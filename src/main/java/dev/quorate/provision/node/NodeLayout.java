@@ -350,20 +350,7 @@ public record NodeLayout(
 
     /** The rules that let the other members and the sources named in the cluster file reach the member. */
     public List<FirewallRule> firewallRules() {
-        ConfigurationSpec.Ports ports = configuration().ports();
-        Set<FirewallRule> rules = new LinkedHashSet<>();
-        for (NodeSpec other : spec.members()) {
-            if (!other.equals(member)) {
-                rules.add(new FirewallRule(other.address(), ports.client()));
-                rules.add(new FirewallRule(other.address(), ports.peer()));
-            }
-        }
-        spec.firewall().clients().forEach(source -> rules.add(new FirewallRule(source, ports.client())));
-        spec.firewall().peers().forEach(source -> rules.add(new FirewallRule(source, ports.peer())));
-        ports.metrics()
-                .ifPresent(
-                        port -> spec.firewall().metrics().forEach(source -> rules.add(new FirewallRule(source, port))));
-        return List.copyOf(rules);
+        return FirewallRule.of(spec, member);
     }
 
     public HostNeeds needs() {
