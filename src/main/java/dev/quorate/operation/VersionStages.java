@@ -8,9 +8,12 @@ import dev.quorate.plan.Step;
 import dev.quorate.provision.found.CompareCertificates;
 import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.step.host.ChangePackage;
+import dev.quorate.provision.step.host.DownloadPackage;
 import dev.quorate.provision.step.member.ExpectedVotes;
 import dev.quorate.provision.step.member.RestartMember;
 import dev.quorate.provision.step.member.RestartRules;
+import dev.quorate.spec.EtcdSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +31,7 @@ public final class VersionStages {
     private final List<NodeLayout> members;
 
     /**
-     * @throws OperatorException if quorate did not install etcd on the hosts, and so cannot replace it; or if the cluster file
+     * @throws OperatorException if the cluster file does not say where etcd comes from; or if the cluster file
      *     moves members, which {@link ClusterUp} does
      */
     public VersionStages(OperationContext cluster, RestartRules rules) {
@@ -36,16 +39,13 @@ public final class VersionStages {
         this.rules = rules;
         this.source = new EtcdSource(cluster.spec().etcd(), cluster.tools());
         this.members = cluster.current();
-        if (!source.areOurs()) {
+        if (cluster.spec().etcd().source() instanceof EtcdSpec.Source.Present) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    "etcd of %s is not installed by quorate, but by its hosts"
-                            .formatted(cluster.spec().name()),
-                    ("upgrade the package on one host after the other, the leader last, and go on only when status shows all"
-                                    + " members healthy; then write \"version: %s\" under etcd in the cluster file. Or"
-                                    + " write \"source: release\" and \"directory: /usr/local/bin\" there instead, run 'cluster up',"
-                                    + " and run this again")
-                            .formatted(cluster.spec().etcd().version()));
+                    "the cluster file of %s does not say where to get etcd %s"
+                            .formatted(
+                                    cluster.spec().name(), cluster.spec().etcd().version()),
+                    "set source under etcd in the cluster file to release, package or a path, then run this again");
         }
         requireInPlace(members);
     }
@@ -69,10 +69,27 @@ public final class VersionStages {
         return source.preparation(members.stream().map(NodeLayout::host).toList());
     }
 
-    /** Puts the new etcd next to the running one. */
+    /** Puts the new etcd next to the running one, or downloads its packages. */
     public Stage preparePrograms() {
         return Stage.parallel(
-                members, layout -> new PrepareProgram(source.stepFor(layout), source.stepFor(layout, aside(layout))));
+                members,
+                layout -> packages(layout)
+                        .map(download -> new PrepareProgram(new ChangePackage(download), download))
+                        .orElseGet(() ->
+                                new PrepareProgram(source.stepFor(layout), source.stepFor(layout, aside(layout)))));
+    }
+
+    private Step replaceProgram(NodeLayout layout) {
+        return packages(layout)
+                .<Step>map(ChangePackage::new)
+                .orElseGet(() -> new ReplaceProgram(
+                        layout.host(), aside(layout), layout.spec().etcd().program(), source.stepFor(layout)));
+    }
+
+    private static Optional<DownloadPackage> packages(NodeLayout layout) {
+        return layout.spec().etcd().source() instanceof EtcdSpec.Source.Package(List<String> names)
+                ? Optional.of(new DownloadPackage(layout.node(), names))
+                : Optional.empty();
     }
 
     /** The path of the new etcd until it replaces the old one. */
@@ -91,8 +108,7 @@ public final class VersionStages {
     private Step switchMember(NodeLayout layout, ExpectedVotes expected) {
         MemberSteps steps = MemberSteps.of(
                 layout,
-                new ReplaceProgram(
-                        layout.host(), aside(layout), layout.spec().etcd().program(), source.stepFor(layout)),
+                replaceProgram(layout),
                 new CompareCertificates(layout, cluster.tools().clock()),
                 cluster.timestamp(),
                 cluster.home().isAdopted());

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * An archive on a test host, which has no internet, with etcd's packages as a distribution makes them: {@code etcd-server}
- * starts a member of its own as soon as it is installed.
+ * starts a member of its own as soon as it is installed, and restarts it in an upgrade.
  */
 public final class PackageArchive {
 
@@ -32,7 +32,7 @@ public final class PackageArchive {
             install -d -o etcd -g etcd -m 700 /var/lib/etcd/default
             systemctl daemon-reload
             systemctl enable -q etcd.service || true
-            deb-systemd-invoke start etcd.service || true
+            deb-systemd-invoke restart etcd.service || true
             """;
 
     private PackageArchive() {}

@@ -82,7 +82,7 @@ public record InstallPackage(Node node, List<String> packages) implements Step {
         }
     }
 
-    private static String lastLines(String text) {
+    static String lastLines(String text) {
         List<String> lines = text.lines().toList();
         return String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size()));
     }
