@@ -34,7 +34,7 @@ class AdoptE2E {
             String form, String version, String file, String change) throws Exception {
         TestHosts hosts = TestHosts.fresh(3);
         BuiltProgram quorate = new BuiltProgram(home);
-        Path certificates = madeByHand(hosts, form, version);
+        Path certificates = madeByHand(home, hosts, form, version);
         quorate.sshConfig("Host *\n  User root\n  IdentityFile %s\n  UserKnownHostsFile %s\n"
                 .formatted(hosts.key(), hosts.knownHosts()));
         hosts.run("etcd2", "cp", file, "/var/as-it-was");
@@ -73,7 +73,8 @@ class AdoptE2E {
         assertThat(drift.status()).isZero();
     }
 
-    private Path madeByHand(TestHosts hosts, String form, String version) throws Exception {
+    /** Returns the folder with the CA and a client's certificate. */
+    static Path madeByHand(Path home, TestHosts hosts, String form, String version) throws Exception {
         Path script = home.resolve("by-hand.sh");
         try (var text = AdoptE2E.class.getResourceAsStream("/dev/quorate/provision/found/by-hand.sh")) {
             Files.copy(text, script);

@@ -30,7 +30,10 @@ public record AuthorityFeature(SharedServices shared) implements Feature {
 
     private void install(Invocation line) throws Exception {
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
-        shared.operations().run(line, choice.current(), new InstallCertificates(RestartRules.USUAL));
+        InstallCertificates install = new InstallCertificates(RestartRules.USUAL);
+        new IssueForAdopted(install.name(), shared, shared.passphrases().once(line))
+                .runIfNeeded(line, choice.current());
+        shared.operations().run(line, choice.current(), install);
     }
 
     @Override

@@ -74,6 +74,7 @@ final class RotationCommands implements CommandGroup {
     void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
         AuthorityRotation rotation = new AuthorityRotation(cluster.pki(shared.clock()), shared.clock());
         rotation.requireSigner();
+        new IssueForAdopted(order.title(), shared, shared.passphrases().once(line)).runIfNeeded(line, cluster);
         RollingChange change = new RollingChange(shared.operations(), order);
         List<ClusterOperation> steps = steps(line, rotation, order);
         for (ClusterOperation step : steps) {

@@ -16,6 +16,7 @@ import dev.quorate.session.Connections;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.SshSpec;
+import dev.quorate.x509.PemFiles;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -46,8 +47,14 @@ final class Adopting {
         SshSpec once = line.get(AdoptCommands.ACCEPT_NEW) ? ssh.acceptingNew() : ssh;
         String name = line.get(ClusterExchangeCommands.NEW_NAME);
         try (ClusterHosts.Hosts open = hosts.open(ClusterSpec.of(name, nodes).withSsh(once))) {
-            return new Adopter(open::of)
+            Adoption adoption = new Adopter(open::of)
                     .adopt(nodes, new Adopter.Request(name, version(state), line.get(AdoptCommands.UNIT), ssh));
+            return connections
+                    .settings()
+                    .tls()
+                    .certificate()
+                    .map(file -> adoption.withClient(PemFiles.certificates(file).getFirst()))
+                    .orElse(adoption);
         }
     }
 

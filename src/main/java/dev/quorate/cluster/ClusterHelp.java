@@ -126,7 +126,8 @@ final class ClusterHelp {
 
     static final String ADOPT = """
         Gets the members from the cluster you are connected to, then inspects each host by SSH: the unit that starts \
-        etcd, its configuration files, programs, user and certificates. Nothing is changed, and private keys are not \
+        etcd, its configuration files, programs or packages, user, certificates and firewall rules. \
+            Nothing is changed, and private keys are not \
         read. Differences between members and problems are reported. The connection is saved as a context with the \
         cluster's name.
 

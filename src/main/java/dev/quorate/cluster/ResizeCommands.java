@@ -97,7 +97,7 @@ final class ResizeCommands implements CommandGroup {
         ReplaceMember replacement = new ReplaceMember(
                 "member replace", old, changed.member(old.name()), changes.options(line), changes.snapshots());
         changes.operations().get().run(line, changed, replacement);
-        if (line.given(HOST)) {
+        if (line.given(HOST) || changed.home().isAdopted()) {
             changes.updateConnection(line, changed);
         }
     }

@@ -45,7 +45,11 @@ public final class ClientSettings {
         if (home.isAdopted() && !here) {
             return withMembers(wayIn.require(spec.name()), spec);
         }
-        return of(spec, authority(spec, store), store.directory(), client.orElseThrow(() -> nobodyIsLetIn(spec)));
+        EtcdSettings own =
+                of(spec, authority(spec, store), store.directory(), client.orElseThrow(() -> nobodyIsLetIn(spec)));
+        Optional<EtcdSettings.Identity> user =
+                home.isAdopted() ? wayIn.to(spec.name()).flatMap(EtcdSettings::credentials) : Optional.empty();
+        return new EtcdSettings(own.endpoints(), own.tls(), user, own.timeouts(), own.keepAlive());
     }
 
     /** The saved endpoints, and those of members that have other addresses or ports by now. */

@@ -7,6 +7,7 @@ import dev.quorate.pki.store.PkiStore;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.found.CompareCertificates;
+import dev.quorate.provision.node.FirewallRule;
 import dev.quorate.provision.node.JoiningMember;
 import dev.quorate.provision.node.MemberMove;
 import dev.quorate.provision.node.NodeFile;
@@ -207,8 +208,15 @@ public final class ClusterStages {
         return Stage.parallel(staying(), MemberSteps::unit);
     }
 
+    /** An adopted cluster gets no rules for members whose whole network is allowed. */
     public Stage configureFirewalls() {
-        return Stage.parallel(reached, layout -> new ConfigureFirewall(layout.firewall(), layout.firewallRules()))
+        return Stage.parallel(
+                        reached,
+                        layout -> new ConfigureFirewall(
+                                layout.firewall(),
+                                cluster.home().isAdopted()
+                                        ? FirewallRule.withoutImplied(layout.firewallRules())
+                                        : layout.firewallRules()))
                 .onlyIf(spec.firewall().kind() != FirewallSpec.Kind.NONE);
     }
 

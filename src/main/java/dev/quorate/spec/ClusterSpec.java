@@ -104,6 +104,11 @@ public record ClusterSpec(
                 name, token, members, newEtcd, configuration, service, certificates, ssh, firewall, profile);
     }
 
+    public ClusterSpec withFirewall(FirewallSpec newFirewall) {
+        return new ClusterSpec(
+                name, token, members, etcd, configuration, service, certificates, ssh, newFirewall, profile);
+    }
+
     public ClusterSpec withSsh(SshSpec newSsh) {
         return new ClusterSpec(
                 name, token, members, etcd, configuration, service, certificates, newSsh, firewall, profile);

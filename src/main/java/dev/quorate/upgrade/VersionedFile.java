@@ -12,7 +12,7 @@ record VersionedFile(KnownCluster cluster) {
 
     /**
      * Returns the cluster with {@code version}. If its programs come from a path on this machine that contains the old
-     * version, the path is changed to the new one.
+     * version, the path is changed to the new one. Programs that were adopted are replaced by those of the release.
      *
      * @throws OperatorException if the path does not contain the old version, or the file has an option that the new version
      *     does not support
@@ -21,6 +21,11 @@ record VersionedFile(KnownCluster cluster) {
         String old = cluster.spec().etcd().version().toString();
         if (old.equals(version.toString())) {
             return cluster;
+        }
+        if (cluster.home().isAdopted() && cluster.spec().etcd().source() instanceof Source.Present) {
+            return cluster.with(text -> withVersion(text, version)
+                    .with("etcd", "source", "release")
+                    .with("etcd", "directory", cluster.spec().etcd().directory().toString()));
         }
         if (!(cluster.spec().etcd().source() instanceof Source.File(var path))) {
             return cluster.with(text -> withVersion(text, version));

@@ -4,6 +4,7 @@ import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.etcd.Member;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.provision.node.Firewall;
 import dev.quorate.remote.Host;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.SshSpec;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -59,6 +61,11 @@ public record Adopter(Function<NodeSpec, Host> hosts) {
             found.add(member.placed());
         }
         Adoption adoption = Adoption.of(request.name(), found, request.version(), request.ssh());
+        List<Firewall> firewalls = IntStream.range(0, nodes.size())
+                .mapToObj(index -> new Firewall(
+                        hosts.apply(nodes.get(index)), found.get(index).host().firewall()))
+                .toList();
+        adoption = new FoundFirewalls(firewalls).addTo(adoption);
         for (String unknown : new FoundCertificates(found).unknown()) {
             adoption = adoption.and(unknown + ": its certificate could not be read; the file has the defaults");
         }

@@ -3,10 +3,14 @@ package dev.quorate.provision.found;
 import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.nodeconfig.ConfigurationChecks;
 import dev.quorate.nodeconfig.Setting;
+import dev.quorate.pki.store.PkiStore;
+import dev.quorate.spec.CertificatesSpec;
+import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.EtcdSpec;
 import dev.quorate.spec.FirewallSpec;
 import dev.quorate.spec.SshSpec;
+import dev.quorate.x509.Certificate;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -55,6 +59,31 @@ public record Adoption(ClusterSpec spec, List<String> remarks) {
         return new Adoption(spec, remarks);
     }
 
+    /**
+     * With the name of the operator's certificate as that of the cluster's client, so that certificates issued here are for the
+     * same etcd user. A member's certificate, or a name that cannot be that of a file, changes nothing.
+     */
+    public Adoption withClient(Certificate client) {
+        CertificatesSpec old = spec.certificates();
+        return client.subject()
+                .commonName()
+                .filter(name -> name.matches("[A-Za-z0-9][A-Za-z0-9._-]*") && !name.equals(PkiStore.AUTHORITY))
+                .filter(name -> spec.member(name).isEmpty()
+                        && new ClusterCertificates(spec)
+                                .plan().requests().stream()
+                                        .noneMatch(request -> request.name().equals(name)))
+                .map(name -> new CertificatesSpec(
+                        old.mode(),
+                        old.authority(),
+                        old.sharedName(),
+                        old.names(),
+                        List.of(name),
+                        old.roles(),
+                        old.directory()))
+                .map(certificates -> new Adoption(spec.withCertificates(certificates), remarks))
+                .orElse(this);
+    }
+
     Adoption and(String remark) {
         return new Adoption(
                 spec, Stream.concat(remarks.stream(), Stream.of(remark)).toList());
@@ -67,7 +96,9 @@ public record Adoption(ClusterSpec spec, List<String> remarks) {
         Optional<FoundHost.Program> server = programs.stream().findFirst();
         return new EtcdSpec(
                 version,
-                new EtcdSpec.Source.Present(),
+                first.host().packages().isEmpty()
+                        ? new EtcdSpec.Source.Present()
+                        : new EtcdSpec.Source.Package(first.host().packages()),
                 directory == null ? EtcdSpec.DEFAULT.directory() : directory,
                 server.map(FoundHost.Program::owner).orElse(EtcdSpec.DEFAULT.owner()),
                 server.map(FoundHost.Program::mode).orElse(EtcdSpec.DEFAULT.mode()),

@@ -58,9 +58,7 @@ public record FoundContent(NodeLayout layout) {
         Account wanted = layout.spec().service().account();
         FoundHost.Account known =
                 new FoundHost.Account(wanted.group(), wanted.home().orElse(Path.of("/")), wanted.shell());
-        FoundHost host = new FoundHost(
-                Optional.of(known), FoundHost.NONE.programs(), FoundHost.NONE.keys(), FoundHost.NONE.profiles());
-        return new FoundService(unit, host).spec();
+        return new FoundService(unit, FoundHost.with(Optional.of(known))).spec();
     }
 
     /** The service without settings that come from the account, not from the unit. */

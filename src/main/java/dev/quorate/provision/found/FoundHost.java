@@ -2,14 +2,17 @@ package dev.quorate.provision.found;
 
 import dev.quorate.remote.Host;
 import dev.quorate.remote.ShellScript;
+import dev.quorate.spec.FirewallSpec;
 import dev.quorate.spec.Ownership;
 import dev.quorate.x509.KeyEncoding;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -19,10 +22,18 @@ import java.util.stream.Stream;
  * @param programs etcd's programs in the directory of the one that runs
  * @param keys the encoding of each key, taken only from its PEM header
  * @param profiles files in {@code /etc/profile.d} that set {@code ETCDCTL_*}
+ * @param packages the packages that the programs belong to; empty if the server is not from a package
+ * @param firewall the firewall that is active
  */
-record FoundHost(Optional<Account> account, List<Program> programs, Map<Path, KeyEncoding> keys, List<Path> profiles) {
+record FoundHost(
+        Optional<Account> account,
+        List<Program> programs,
+        Map<Path, KeyEncoding> keys,
+        List<Path> profiles,
+        List<String> packages,
+        FirewallSpec.Kind firewall) {
 
-    static final FoundHost NONE = new FoundHost(Optional.empty(), List.of(), Map.of(), List.of());
+    static final FoundHost NONE = with(Optional.empty());
 
     private static final ShellScript LOOK = ShellScript.file("found-host", "inspect the host");
 
@@ -30,6 +41,12 @@ record FoundHost(Optional<Account> account, List<Program> programs, Map<Path, Ke
         programs = List.copyOf(programs);
         keys = Map.copyOf(keys);
         profiles = List.copyOf(profiles);
+        packages = List.copyOf(packages);
+    }
+
+    /** A host of which only the account is known. */
+    static FoundHost with(Optional<Account> account) {
+        return new FoundHost(account, List.of(), Map.of(), List.of(), List.of(), FirewallSpec.Kind.NONE);
     }
 
     /** The user's group, home and shell. */
@@ -50,6 +67,8 @@ record FoundHost(Optional<Account> account, List<Program> programs, Map<Path, Ke
         List<Program> programs = new ArrayList<>();
         Map<Path, KeyEncoding> keys = new LinkedHashMap<>();
         List<Path> profiles = new ArrayList<>();
+        Set<String> packages = new LinkedHashSet<>();
+        FirewallSpec.Kind firewall = FirewallSpec.Kind.NONE;
         for (String line : lines) {
             String rest = line.substring(line.indexOf(' ') + 1);
             String[] words = rest.split(":");
@@ -60,10 +79,18 @@ record FoundHost(Optional<Account> account, List<Program> programs, Map<Path, Ke
                             new Program(words[0], new Ownership(words[1], words[2]), Integer.parseInt(words[3], 8)));
                 case "key" -> keys.put(Path.of(rest.substring(0, rest.lastIndexOf(':'))), encoding(rest));
                 case "profile" -> profiles.add(Path.of(rest));
+                case "package" -> packages.add(rest);
+                case "firewall" -> firewall = rest.equals("ufw") ? FirewallSpec.Kind.UFW : FirewallSpec.Kind.FIREWALLD;
                 default -> {}
             }
         }
-        return new FoundHost(account, programs, keys, profiles);
+        return new FoundHost(
+                account,
+                programs,
+                keys,
+                profiles,
+                lines.contains("unpackaged etcd") ? List.of() : List.copyOf(packages),
+                firewall);
     }
 
     private static Optional<Account> account(String[] words) {

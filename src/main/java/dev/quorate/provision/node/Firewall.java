@@ -6,6 +6,9 @@ import dev.quorate.remote.ShellScript;
 import dev.quorate.spec.FirewallSpec.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The firewall of a host, configured with its own program. */
 public record Firewall(Host host, Kind kind) {
@@ -16,11 +19,40 @@ public record Firewall(Host host, Kind kind) {
      */
     public record Rules(Kind kind, List<String> words, List<String> listed) {
 
+        private static final String SOURCE = "(?<source>any|[0-9a-fA-F.:/]+)";
+        private static final String PORTS = "(?<ports>\\d{1,5}(?:[-:,]\\d{1,5}){0,30})";
+        private static final Pattern UFW = Pattern.compile(
+                "ufw allow (?:from " + SOURCE + " to any port )?" + PORTS + "(?:/tcp| proto tcp)?(?: comment .*)?");
+        private static final Pattern FIREWALLD = Pattern.compile("rule(?: family=\"ipv[46]\" source address=\"" + SOURCE
+                + "\")? port port=\"" + PORTS + "\" protocol=\"tcp\" accept");
+
         public Rules {
             words = List.copyOf(words);
             listed = List.copyOf(listed);
         }
 
+        /** The sources that rules let reach a TCP port, also as a part of a list or a range of ports. */
+        public List<String> sources(int port) {
+            return listed.stream()
+                    .map((kind == Kind.UFW ? UFW : FIREWALLD)::matcher)
+                    .filter(rule -> rule.matches() && includes(rule.group("ports"), port))
+                    .map(rule -> Objects.requireNonNullElse(rule.group("source"), FirewallRule.ANY))
+                    .toList();
+        }
+
+        private static boolean includes(String ports, int port) {
+            return Stream.of(ports.split(","))
+                    .map(range -> range.split("[-:]"))
+                    .anyMatch(ends ->
+                            Integer.parseInt(ends[0]) <= port && port <= Integer.parseInt(ends[ends.length - 1]));
+        }
+
+        /** Whether {@code rule} is there in any spelling. */
+        public boolean allows(FirewallRule rule) {
+            return has(rule) || sources(rule.port()).contains(rule.source());
+        }
+
+        /** Whether {@code rule} is there as {@link #add} writes it, so that it can be deleted. */
         public boolean has(FirewallRule rule) {
             return listed.contains(text(rule));
         }

@@ -3,6 +3,8 @@ package dev.quorate.provision.node;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.ConfigurationSpec;
 import dev.quorate.spec.NodeSpec;
+import java.math.BigInteger;
+import java.net.InetAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,5 +30,32 @@ public record FirewallRule(String source, int port) {
                 .ifPresent(
                         port -> spec.firewall().metrics().forEach(source -> rules.add(new FirewallRule(source, port))));
         return List.copyOf(rules);
+    }
+
+    /** {@code rules} without those for an address in a network that another of them allows. */
+    public static List<FirewallRule> withoutImplied(List<FirewallRule> rules) {
+        return rules.stream()
+                .filter(rule -> rules.stream().noneMatch(other -> !other.equals(rule) && other.implies(rule)))
+                .toList();
+    }
+
+    private boolean implies(FirewallRule rule) {
+        return port == rule.port && (source.equals(ANY) || isNetworkOf(rule.source));
+    }
+
+    private boolean isNetworkOf(String address) {
+        int slash = source.indexOf('/');
+        if (slash < 0) {
+            return false;
+        }
+        try {
+            byte[] network = InetAddress.ofLiteral(source.substring(0, slash)).getAddress();
+            byte[] host = InetAddress.ofLiteral(address).getAddress();
+            int hostBits = network.length * Byte.SIZE - Integer.parseInt(source.substring(slash + 1));
+            return network.length == host.length
+                    && new BigInteger(1, network).xor(new BigInteger(1, host)).bitLength() <= hostBits;
+        } catch (IllegalArgumentException e) {
+            return false; // a name, or another network
+        }
     }
 }

@@ -52,7 +52,7 @@ public record ConfigureFirewall(Firewall firewall, List<FirewallRule> rules) imp
         List<ShellCommand> commands = new ArrayList<>();
         for (Firewall.Rules present : firewall.rules()) {
             for (FirewallRule rule : rules) {
-                if (!present.has(rule)) {
+                if (!present.allows(rule)) {
                     commands.add(present.add(rule));
                 }
             }

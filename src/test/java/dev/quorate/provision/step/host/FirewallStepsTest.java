@@ -9,6 +9,7 @@ import dev.quorate.provision.node.FirewallRule;
 import dev.quorate.spec.FirewallSpec.Kind;
 import dev.quorate.testing.FakeHost;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FirewallStepsTest {
@@ -84,6 +85,36 @@ class FirewallStepsTest {
         assertThat(new ConfigureFirewall(new Firewall(host, Kind.FIREWALLD), List.of()).inspect())
                 .isEqualTo(StepState.blocked(
                         "there is no firewalld", "install it, or choose another firewall in the cluster file"));
+    }
+
+    @Test
+    void aRuleInAnotherSpellingIsNeitherAddedAgainNorDeleted() throws Exception {
+        Firewall firewall = new Firewall(host, Kind.UFW);
+        host.answering(
+                "ufw show added",
+                "ufw allow from 10.0.0.2 to any port 2379:2380 proto tcp comment 'etcd'\nufw allow 2379/udp\n");
+
+        assertThat(new ConfigureFirewall(firewall, List.of(PEER, EVERYONE)).inspect())
+                .isEqualTo(StepState.needed("rules are missing", List.of("ufw allow 2379/tcp")));
+        assertThat(new RemoveFirewallRules(firewall, List.of(PEER)).inspect())
+                .isEqualTo(
+                        StepState.done(
+                                "none",
+                                List.of(
+                                        "a rule that quorate did not write still opens port 2380 to 10.0.0.2: delete it with ufw")));
+    }
+
+    @Test
+    void aNetworkImpliesOnlyItsOwnAddressesOnTheSamePort() {
+        List<FirewallRule> others = List.of(
+                new FirewallRule("10.0.0.0/30", 2380),
+                new FirewallRule("10.0.0.4", 2380),
+                new FirewallRule("10.0.0.2", 2379),
+                new FirewallRule("etcd2", 2380));
+
+        assertThat(FirewallRule.withoutImplied(
+                        Stream.concat(Stream.of(PEER), others.stream()).toList()))
+                .isEqualTo(others);
     }
 
     @Test
