@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param from the members to save it from
  */
-public record SaveSnapshot(Host here, Path file, RunningCluster from, SnapshotTaker snapshots, Progress progress)
+public record SaveSnapshot(Host here, Path file, RunningCluster from, SnapshotTaker snapshots, Progress state)
         implements Step {
 
     /** How far the change is that the snapshot is saved for. */
@@ -29,12 +29,12 @@ public record SaveSnapshot(Host here, Path file, RunningCluster from, SnapshotTa
 
     /** @param change for the name of the file: {@code 3.6.16} */
     public static SaveSnapshot before(
-            String change, OperationContext cluster, RunningCluster from, SnapshotTaker snapshots, Progress progress) {
+            String change, OperationContext cluster, RunningCluster from, SnapshotTaker snapshots, Progress state) {
         Path file = cluster.home()
                 .directory()
                 .resolve("snapshots")
                 .resolve("before-%s-%s.db".formatted(change, cluster.timestamp()));
-        return new SaveSnapshot(cluster.tools().here(), file, from, snapshots, progress);
+        return new SaveSnapshot(cluster.tools().here(), file, from, snapshots, state);
     }
 
     @Override
@@ -53,7 +53,7 @@ public record SaveSnapshot(Host here, Path file, RunningCluster from, SnapshotTa
             return StepState.done(file.toString());
         }
         try (EtcdClient client = from.connect()) {
-            return progress.made(client)
+            return state.made(client)
                     .map(StepState::done)
                     .orElseGet(() -> StepState.needed("before the first change", List.of("save " + file)));
         }

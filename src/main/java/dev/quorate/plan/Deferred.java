@@ -11,7 +11,8 @@ public final class Deferred implements Step {
     private final String earlier;
     private final List<String> foreseen;
     private final Making making;
-    private List<String> notes = List.of();
+
+    private volatile Optional<? extends Step> applied = Optional.empty();
 
     /** Builds the step, or returns nothing while it is too early. */
     @FunctionalInterface
@@ -50,14 +51,18 @@ public final class Deferred implements Step {
 
     @Override
     public void apply() throws InterruptedException {
-        Optional<? extends Step> made = making.make();
-        Step step = made.orElseThrow(() -> new IllegalStateException(title + " came before " + earlier));
-        step.apply();
-        notes = step.notes();
+        applied = making.make();
+        applied.orElseThrow(() -> new IllegalStateException(title + " came before " + earlier))
+                .apply();
+    }
+
+    @Override
+    public Optional<String> progress() {
+        return applied.flatMap(Step::progress);
     }
 
     @Override
     public List<String> notes() {
-        return notes;
+        return applied.map(Step::notes).orElse(List.of());
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * Tracks the steps that are running. Reports them once one has taken ten seconds, and again each time that duration has
- * doubled.
+ * doubled; every ten seconds if a step knows its progress.
  */
 final class ProgressTracker {
 
@@ -45,8 +45,12 @@ final class ProgressTracker {
         if (longest.compareTo(next) < 0) {
             return Optional.empty();
         }
-        next = longest.multipliedBy(2);
-        return Optional.of("%s: running for %d s".formatted(steps(), longest.toSeconds()));
+        String progress = since.keySet().stream()
+                .flatMap(step -> step.progress().stream())
+                .map(text -> ", " + text)
+                .collect(Collectors.joining());
+        next = progress.isEmpty() ? longest.multipliedBy(2) : longest.plus(LONG);
+        return Optional.of("%s: running for %d s%s".formatted(steps(), longest.toSeconds(), progress));
     }
 
     /** {@code install tools on etcd1, etcd2; wait until healthy on prod}. */

@@ -1,6 +1,7 @@
 package dev.quorate.plan;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One idempotent change to one target. The step inspects the target first and changes only what is needed.
@@ -25,6 +26,11 @@ public interface Step {
     /** Whether {@code apply} changes anything. False for a step that only waits. */
     default boolean changes() {
         return true;
+    }
+
+    /** How far a long {@link #apply} has come: {@code 40 MB of 100 MB}. Called from another thread; must not block. */
+    default Optional<String> progress() {
+        return Optional.empty();
     }
 
     /** Notes for the operator after the change, such as where existing data was moved. */

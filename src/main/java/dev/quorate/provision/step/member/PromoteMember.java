@@ -5,6 +5,8 @@ import dev.quorate.etcd.Member;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.failure.Refusal;
+import dev.quorate.health.ClusterProbe;
+import dev.quorate.health.ClusterState;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.JoiningMember;
@@ -12,6 +14,7 @@ import dev.quorate.provision.node.LogReason;
 import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.remote.ServiceStatus.State;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +23,8 @@ import java.util.Set;
 /**
  * Promotes a learner to a voting member once it has caught up, and waits until it takes part. etcd itself decides when: the
  * learner must be connected and have nine tenths of the leader's log.
- *
- * @param cluster with enough patience to copy all its data
  */
-public record PromoteMember(JoiningMember newcomer, RunningCluster cluster) implements Step {
+public final class PromoteMember implements Step {
 
     public static final String TITLE = "promote member";
 
@@ -33,6 +34,20 @@ public record PromoteMember(JoiningMember newcomer, RunningCluster cluster) impl
      */
     private static final Set<Refusal> TRANSIENT = EnumSet.of(
             Refusal.LEARNER_BEHIND, Refusal.MEMBERS_NOT_CONNECTED, Refusal.MEMBERS_NOT_STARTED, Refusal.NO_LEARNER);
+
+    private static final Duration MEASURE_EVERY = Duration.ofSeconds(4);
+
+    private final JoiningMember newcomer;
+    private final RunningCluster cluster;
+    private Optional<CatchUp> measured = Optional.empty();
+    private long measuredAt;
+    private volatile Optional<String> progress = Optional.empty();
+
+    /** @param cluster with enough patience to copy all its data */
+    public PromoteMember(JoiningMember newcomer, RunningCluster cluster) {
+        this.newcomer = newcomer;
+        this.cluster = cluster;
+    }
 
     @Override
     public String title() {
@@ -74,6 +89,7 @@ public record PromoteMember(JoiningMember newcomer, RunningCluster cluster) impl
 
     @Override
     public void apply() throws InterruptedException {
+        measuredAt = System.nanoTime();
         try (EtcdClient client = cluster.connect()) {
             if (!cluster.patience().until(() -> promoted(client))) {
                 throw OperatorException.of(
@@ -86,8 +102,26 @@ public record PromoteMember(JoiningMember newcomer, RunningCluster cluster) impl
         }
     }
 
+    @Override
+    public Optional<String> progress() {
+        return progress;
+    }
+
+    private void measure(EtcdClient client) throws InterruptedException {
+        if (System.nanoTime() - measuredAt < MEASURE_EVERY.toNanos()
+                || !(ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state)) {
+            return;
+        }
+        Optional<CatchUp> now = CatchUp.of(newcomer.node(), state);
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - measuredAt);
+        progress = now.map(found -> found.text(measured.orElse(found), elapsed));
+        measured = now;
+        measuredAt = System.nanoTime();
+    }
+
     private boolean promoted(EtcdClient client) throws InterruptedException {
         requireAlive();
+        measure(client);
         Optional<Member> member = find(client).filter(Member::started);
         if (member.isEmpty()) {
             return false;
