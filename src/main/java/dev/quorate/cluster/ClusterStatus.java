@@ -10,6 +10,7 @@ import dev.quorate.health.ClusterState;
 import dev.quorate.health.LookTime;
 import dev.quorate.health.MemberQuotas;
 import dev.quorate.health.MemberState;
+import dev.quorate.health.Metrics;
 import dev.quorate.health.ProbeResult;
 import dev.quorate.session.Connections;
 import dev.quorate.session.EndpointQuery;
@@ -29,6 +30,8 @@ import java.util.Optional;
  * timeout and the command timeout together.
  */
 public final class ClusterStatus {
+
+    private static final String START_TIME = "process_start_time_seconds";
 
     private final Sessions sessions;
     private final Connections connections;
@@ -63,8 +66,14 @@ public final class ClusterStatus {
             case ClusterState state -> {
                 Duration deadline = timeForDetails(timeouts, taken);
                 Map<Endpoint, Long> days = certificateDays(client, state, deadline);
-                Map<Endpoint, Long> quotas = MemberQuotas.of(client, state, deadline.multipliedBy(2));
-                yield new MembersReport(cluster, state, days, quotas, unready(client, state, timeouts.dial()));
+                Map<Endpoint, Metrics> metrics = metrics(client, state, deadline.multipliedBy(2));
+                yield new MembersReport(
+                        cluster,
+                        state,
+                        days,
+                        quotas(state, metrics),
+                        unready(client, state, timeouts.dial()),
+                        uptimes(metrics));
             }
         };
     }
@@ -108,14 +117,10 @@ public final class ClusterStatus {
     /** The whole days until the certificate of each answering member expires; negative if it has expired. */
     private Map<Endpoint, Long> certificateDays(EtcdClient client, ClusterState state, Duration deadline)
             throws InterruptedException {
-        List<Endpoint> answering = state.members().stream()
-                .filter(member -> member.status().isPresent())
-                .map(MemberState::endpoint)
-                .flatMap(Optional::stream)
-                .toList();
+
         Map<Endpoint, Long> days = new LinkedHashMap<>();
         for (Reply<Optional<X509Certificate>> reply :
-                EndpointQuery.ask(answering, deadline, client::serverCertificate)) {
+                EndpointQuery.ask(answering(state), deadline, client::serverCertificate)) {
             reply.value().flatMap(found -> found).ifPresent(found -> days.put(reply.endpoint(), daysLeft(found)));
         }
         return days;
@@ -125,5 +130,41 @@ public final class ClusterStatus {
         Duration left =
                 Duration.between(clock.instant(), certificate.getNotAfter().toInstant());
         return Math.floorDiv(left.toSeconds(), ChronoUnit.DAYS.getDuration().toSeconds());
+    }
+
+    private static List<Endpoint> answering(ClusterState state) {
+        return state.members().stream()
+                .filter(member -> member.status().isPresent())
+                .flatMap(member -> member.endpoint().stream())
+                .toList();
+    }
+
+    private static Map<Endpoint, Metrics> metrics(EtcdClient client, ClusterState state, Duration deadline)
+            throws InterruptedException {
+        Map<Endpoint, Metrics> metrics = new LinkedHashMap<>();
+        for (Reply<String> reply : EndpointQuery.ask(answering(state), deadline, client::metrics)) {
+            reply.value()
+                    .ifPresent(page -> metrics.put(
+                            reply.endpoint(), Metrics.parse(page, List.of(MemberQuotas.METRIC, START_TIME))));
+        }
+        return metrics;
+    }
+
+    private static Map<Endpoint, Long> quotas(ClusterState state, Map<Endpoint, Metrics> metrics) {
+        Map<Endpoint, Long> quotas = new LinkedHashMap<>();
+        for (MemberState member : state.members()) {
+            MemberQuotas.of(member, member.endpoint().map(metrics::get))
+                    .ifPresent(quota -> member.endpoint().ifPresent(endpoint -> quotas.put(endpoint, quota)));
+        }
+        return quotas;
+    }
+
+    /** By the member's clock at its start and this machine's now; zero if the member's is ahead. */
+    private Map<Endpoint, Duration> uptimes(Map<Endpoint, Metrics> metrics) {
+        Map<Endpoint, Duration> uptimes = new LinkedHashMap<>();
+        long now = clock.instant().getEpochSecond();
+        metrics.forEach((endpoint, found) -> found.value(START_TIME)
+                .ifPresent(start -> uptimes.put(endpoint, Duration.ofSeconds(Math.max(0, now - start.longValue())))));
+        return uptimes;
     }
 }

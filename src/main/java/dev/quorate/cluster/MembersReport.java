@@ -7,9 +7,12 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberState;
 import dev.quorate.output.View;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The status of a cluster whose members are known.
@@ -17,19 +20,22 @@ import java.util.Optional;
  * @param certificateDays days until the certificate at each endpoint expires
  * @param quotas maximum size of the database at each endpoint in bytes, as far as known
  * @param unready why the member at an endpoint is not ready to serve clients, though it answers
+ * @param uptimes the time since the member at each endpoint was started, as far as known
  */
 record MembersReport(
         Optional<String> cluster,
         ClusterState state,
         Map<Endpoint, Long> certificateDays,
         Map<Endpoint, Long> quotas,
-        Map<Endpoint, String> unready)
+        Map<Endpoint, String> unready,
+        Map<Endpoint, Duration> uptimes)
         implements StatusReport {
 
     MembersReport {
         certificateDays = Map.copyOf(certificateDays);
         quotas = Map.copyOf(quotas);
         unready = Map.copyOf(unready);
+        uptimes = Map.copyOf(uptimes);
     }
 
     @Override
@@ -52,6 +58,26 @@ record MembersReport(
 
     Optional<Long> certificateDays(MemberState member) {
         return member.endpoint().map(certificateDays::get);
+    }
+
+    Optional<Duration> uptime(MemberState member) {
+        return member.endpoint().map(uptimes::get);
+    }
+
+    /** The members that were started within the last hour: {@code started: etcd1, etcd3 12 min ago; etcd2 just now}. */
+    Optional<String> recentStarts() {
+        Map<Long, String> names = new TreeMap<>(Comparator.reverseOrder());
+        for (MemberState member : state.members()) {
+            uptime(member)
+                    .filter(time -> time.toHours() == 0)
+                    .ifPresent(
+                            time -> names.merge(time.toMinutes(), member.name(), (some, more) -> some + ", " + more));
+        }
+        return names.entrySet().stream()
+                .map(group ->
+                        group.getValue() + (group.getKey() == 0 ? " just now" : " " + group.getKey() + " min ago"))
+                .reduce((some, more) -> some + "; " + more)
+                .map(text -> "started: " + text);
     }
 
     Optional<Long> quota(MemberState member) {

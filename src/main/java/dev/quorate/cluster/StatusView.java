@@ -27,9 +27,7 @@ record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verd
         ClusterVersions.worst(report.state()).ifPresent(text -> fields.put("advisory", text));
         StorageFormat.of(report.state()).target().ifPresent(target -> fields.put("downgrade_target", target));
         report.state().leader().ifPresent(leader -> fields.put("leader", leader.name()));
-        return fields.put(
-                        "members",
-                        Tree.array(rows.stream().map(StatusView::member).toList()))
+        return fields.put("members", Tree.array(rows.stream().map(this::member).toList()))
                 .build();
     }
 
@@ -45,7 +43,7 @@ record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verd
                 .build();
     }
 
-    private static Tree member(MemberRow row) {
+    private Tree member(MemberRow row) {
         MemberState state = row.state();
         Tree.Builder fields = Tree.fields()
                 .put("name", state.member().name())
@@ -55,6 +53,7 @@ record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verd
                 .put("healthy", state.healthy());
         state.status().ifPresent(status -> put(status, row, fields));
         row.quota().ifPresent(quota -> fields.put("db_quota", quota));
+        report.uptime(state).ifPresent(time -> fields.put("uptime_seconds", time.toSeconds()));
         row.unready().ifPresent(why -> fields.put("not_ready", why));
         row.certificateDays().ifPresent(days -> fields.put("certificate_days", days));
         putUnlessEmpty(fields, "error", row.error());
@@ -112,7 +111,7 @@ record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verd
         String space = space().map(text -> text + "\n").orElse("")
                 + ClusterVersions.worst(report.state()).map(text -> text + "\n").orElse("");
         String next = verdict.next().isEmpty() ? "" : "\nnext: " + verdict.next();
-        return space + verdict.text() + next;
+        return report.recentStarts().map(text -> text + "\n").orElse("") + space + verdict.text() + next;
     }
 
     private Optional<String> space() {

@@ -14,7 +14,8 @@ import java.util.Optional;
 /** Finds the maximum database size of each member: in its status, since etcd 3.6, or else in its metrics. */
 public final class MemberQuotas {
 
-    private static final String METRIC = "etcd_server_quota_backend_bytes";
+    /** The name of the metric. */
+    public static final String METRIC = "etcd_server_quota_backend_bytes";
 
     private MemberQuotas() {}
 

@@ -1,5 +1,7 @@
 package dev.quorate.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EndpointStatus.DowngradeInfo;
 import dev.quorate.etcd.EndpointStatus.Storage;
@@ -72,6 +74,22 @@ class StatusViewsTest {
         check("silent", three());
     }
 
+    @Test
+    void namesTheMembersThatWereStartedWithinTheLastHour() throws Exception {
+        ClusterState state = (ClusterState) ClusterProbe.look(
+                three().answering(A, 1, 2, 98).answering(B, 2, 2, 100).answering(C, 3, 2, 100), Duration.ofSeconds(2));
+        Map<Endpoint, Duration> uptimes = Map.of(
+                new Endpoint(A),
+                Duration.ofSeconds(59),
+                new Endpoint(B),
+                Duration.ofHours(1),
+                new Endpoint(C),
+                Duration.ofMinutes(12));
+
+        assertThat(new MembersReport(Optional.empty(), state, Map.of(), Map.of(), Map.of(), uptimes).recentStarts())
+                .contains("started: etcd3 12 min ago; etcd1 just now");
+    }
+
     private static FakeCluster three() {
         return new FakeCluster(A, B).member(1, "etcd1", A).member(2, "etcd2", B).member(3, "etcd3", C);
     }
@@ -96,7 +114,8 @@ class StatusViewsTest {
                         atOneSpeed(state),
                         Map.of(new Endpoint(A), 89L, new Endpoint(B), -1L),
                         quotas,
-                        unready);
+                        unready,
+                        Map.of());
         };
         ViewGolden.of(StatusViewsTest.class).check(name, report.view());
     }
