@@ -36,7 +36,7 @@ record EnableDowngrade(RunningCluster cluster, String version) implements Step {
         }
     }
 
-    private StepState judge(RunningVersions running) {
+    StepState judge(RunningVersions running) {
         if (!running.cluster().equals(version)) {
             return StepState.needed(
                     "the version of the cluster is " + running.cluster(), List.of("downgrade enable " + version));

@@ -9,6 +9,7 @@ import dev.quorate.finding.Finding;
 import dev.quorate.finding.Severity;
 import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
+import dev.quorate.plan.StepState;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.upgrade.Rung.Direction;
 import java.time.Duration;
@@ -89,6 +90,23 @@ class VersionChecksTest {
 
         assertThat(blockers(cluster, down("3.5.33"))).singleElement().asString().startsWith("etcd3 does not answer");
         assertThat(blockers(cluster, up("3.7.3"))).isEmpty();
+    }
+
+    @Test
+    void noBinaryIsReplacedInADowngradeBeforeEveryStorageVersionHasMoved() throws Exception {
+        FakeCluster cluster = running("3.7.3")
+                .storing("http://e1", new Storage("3.6.0", 0, Optional.empty()))
+                .storing("http://e2", new Storage("3.7.0", 0, Optional.empty()));
+        ClusterState state = (ClusterState) ClusterProbe.look(cluster, Duration.ofSeconds(2));
+
+        assertThat(new EnableDowngrade(null, "3.6").judge(new RunningVersions(state, "3.6", same())))
+                .isEqualTo(StepState.needed("the data of etcd2 is not in the format of 3.6 yet"));
+    }
+
+    @Test
+    void membersGoBackTo34OnlyWhileTheUpgradeIsUnfinished() throws Exception {
+        assertThat(findings(running("3.5.33"), down("3.4.45"), "3.4", same())).isEmpty();
+        assertThat(findings(running("3.5.33"), down("3.4.45"), "3.5", same())).isNotEmpty();
     }
 
     private static FakeCluster running(String version) {

@@ -16,6 +16,7 @@ import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.RestartCause;
 import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.remote.ServiceStatus.State;
+import dev.quorate.time.GoDuration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -128,6 +129,10 @@ public final class RestartMember extends InformedStep<StepState> {
             MoveLeader.successor(state, self.get().name()).ifPresent(next -> changes.add("move-leader " + next.name()));
         }
         changes.add("restart " + node.service());
+        if (rules.soak().isPositive()) {
+            changes.add("its clients must use other members for some seconds");
+            changes.add("wait until it has caught up, and %s more".formatted(GoDuration.brief(rules.soak())));
+        }
         if (!self.get().votes() || !self.get().healthy()) {
             return StepState.needed(why, changes);
         }
