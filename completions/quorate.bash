@@ -174,7 +174,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live')
         ;;
     'member replace')
-        flags=(--file --sudo-password-file --sudo-password-env --host --passphrase-file --passphrase-env)
+        flags=(--file --sudo-password-file --sudo-password-env --host --park --passphrase-file --passphrase-env)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--host=' '--passphrase-file=file' '--passphrase-env=' '1=live' '2=live')
         ;;
     move-leader)
@@ -247,7 +247,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live' '2=:read write' '3=live' '4=live')
         ;;
     cluster)
-        words=(init list show lint import export adopt plan up drift restart down grow shrink migrate upgrade downgrade)
+        words=(init list show lint import export adopt plan up drift restart down pause resume abort grow shrink migrate upgrade downgrade)
         also=(quorum-table)
         ;;
     'cluster init')
@@ -296,16 +296,28 @@ _quorate_at() { # what may stand at a place among the command words
         flags=(--file --member --purge --last --sudo-password-file --sudo-password-env)
         kinds=('--file=file' '--member=live' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
+    'cluster pause')
+        flags=(--file --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
+    'cluster resume')
+        flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --passphrase-file --passphrase-env)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '1=live')
+        ;;
+    'cluster abort')
+        flags=(--file --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
     'cluster grow')
-        flags=(--file --sudo-password-file --sudo-password-env --passphrase-file --passphrase-env)
+        flags=(--file --sudo-password-file --sudo-password-env --park --passphrase-file --passphrase-env)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '1=' '2=live')
         ;;
     'cluster shrink')
-        flags=(--file --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
+        flags=(--file --sudo-password-file --sudo-password-env --passphrase-file --passphrase-env)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '1=live' '2=live')
         ;;
     'cluster migrate')
-        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
+        flags=(--file --park --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '*=live')
         ;;
     'cluster upgrade')
@@ -569,8 +581,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory' '--file=file' '--member=' '--config=file' '--etcd-version=')
         ;;
     'pki rotate-ca')
-        flags=(--file --allow-outage --soak --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--soak=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=(--file --until-step --allow-outage --soak --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--until-step=' '--soak=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     host)
         words=(facts exec logs trust copy-key)
