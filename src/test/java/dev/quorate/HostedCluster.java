@@ -110,7 +110,7 @@ record HostedCluster(Path home, TestHosts hosts, int size) implements AutoClosea
             WriteLoad.Figures figures = load.end();
             System.out.println(title + ": " + figures);
             assertThat(figures.lost()).as("lost writes").isZero();
-            assertThat(figures.withoutQuorum()).as("times without a quorum").isZero();
+            assertThat(figures.withoutQuorum()).as("states without a quorum").isEmpty();
             return figures;
         }
     }

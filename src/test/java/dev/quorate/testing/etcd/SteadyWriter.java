@@ -40,7 +40,7 @@ public final class SteadyWriter implements AutoCloseable {
         this(clients, settings, prefix, Duration.ZERO);
     }
 
-    /** @param interval the time from the beginning of one write to that of the next, at least */
+    /** @param interval the average time between two writes: after a delay, it catches up */
     public SteadyWriter(EtcdClientFactory clients, EtcdSettings settings, String prefix, Duration interval)
             throws InterruptedException {
         this.interval = interval;
@@ -55,11 +55,12 @@ public final class SteadyWriter implements AutoCloseable {
     }
 
     private void write() {
-        long last = System.nanoTime();
+        long start = System.nanoTime();
+        long last = start;
         try (EtcdClient client = clients.connect(settings)) {
             for (int number = 0; number < MOST && !ended; number++) {
                 String key = prefix + number;
-                long begun = System.nanoTime();
+
                 boolean atOnce = put(client, key);
                 if (!atOnce && !put(client, key)) {
                     failures.add(key + ": " + refusal);
@@ -72,7 +73,7 @@ public final class SteadyWriter implements AutoCloseable {
                 last = now;
                 acknowledged.add(key);
                 writing.countDown();
-                LockSupport.parkNanos(begun + interval.toNanos() - now);
+                LockSupport.parkNanos(start + (number + 1) * interval.toNanos() - now);
             }
         }
     }

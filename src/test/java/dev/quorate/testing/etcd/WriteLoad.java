@@ -10,12 +10,14 @@ import dev.quorate.etcd.RangeResponse;
 import dev.quorate.etcd.grpc.JetcdClients;
 import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
+import dev.quorate.health.ProbeResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /** Clients that write 25 keys a second each, and an observer that counts the voters, while a cluster is changed. */
@@ -24,7 +26,8 @@ public final class WriteLoad implements AutoCloseable {
 
     private final String prefix = "load/" + System.nanoTime() + "/";
     private final List<SteadyWriter> writers = new ArrayList<>();
-    private final AtomicInteger withoutQuorum = new AtomicInteger();
+    private final List<ProbeResult> withoutQuorum = new CopyOnWriteArrayList<>();
+    private final EtcdSettings settings;
     private final EtcdClient observer;
     private final ExecutorService observing;
     private final long firstTerm;
@@ -35,7 +38,7 @@ public final class WriteLoad implements AutoCloseable {
      *
      * @param lost acknowledged writes that are missing
      * @param failures writes that failed again when they were retried
-     * @param withoutQuorum how often fewer voters answered than a quorum needs; they are asked twice a second
+     * @param withoutQuorum the states in which fewer voters answered than a quorum needs; they are asked twice a second
      * @param terms the increase of the raft term, which is at least the number of leader changes
      */
     public record Figures(
@@ -44,7 +47,7 @@ public final class WriteLoad implements AutoCloseable {
             long lost,
             List<String> failures,
             Duration longestGap,
-            int withoutQuorum,
+            List<ProbeResult> withoutQuorum,
             long terms) {
         @Override
         public String toString() {
@@ -54,6 +57,7 @@ public final class WriteLoad implements AutoCloseable {
     }
 
     public WriteLoad(EtcdSettings settings, int clients) throws InterruptedException {
+        this.settings = settings;
         observer = new JetcdClients().connect(settings);
         firstTerm = written().header().raftTerm();
         for (int client = 0; client < clients; client++) {
@@ -65,13 +69,21 @@ public final class WriteLoad implements AutoCloseable {
 
     private void countVoters() {
         try {
-            if (!(ClusterProbe.look(observer, Duration.ofSeconds(10)) instanceof ClusterState state)
-                    || answering(state) < state.votes().needed()) {
-                withoutQuorum.incrementAndGet();
+            if (lookWithoutQuorum(observer).isPresent()) {
+                // a client waits for some seconds before it connects again to a member that was down
+                try (EtcdClient fresh = new JetcdClients().connect(settings)) {
+                    lookWithoutQuorum(fresh).ifPresent(withoutQuorum::add);
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private static Optional<ProbeResult> lookWithoutQuorum(EtcdClient client) throws InterruptedException {
+        return Optional.of(ClusterProbe.look(client, Duration.ofSeconds(10)))
+                .filter(seen -> !(seen instanceof ClusterState state)
+                        || answering(state) < state.votes().needed());
     }
 
     private static long answering(ClusterState state) {
@@ -97,7 +109,7 @@ public final class WriteLoad implements AutoCloseable {
                         .map(SteadyWriter::longestGap)
                         .max(Duration::compareTo)
                         .orElseThrow(),
-                withoutQuorum.get(),
+                List.copyOf(withoutQuorum),
                 written.header().raftTerm() - firstTerm);
     }
 
