@@ -16,9 +16,11 @@ import java.util.Optional;
 /** Reads data directories of members. */
 public final class DataDirectories {
 
+    private static final int MOST_READINGS = 4;
+
     private final DirectoryFiles files;
 
-    private DataDirectories(DirectoryFiles files) {
+    DataDirectories(DirectoryFiles files) {
         this.files = files;
     }
 
@@ -38,13 +40,31 @@ public final class DataDirectories {
     }
 
     /**
-     * Reads a data directory.
+     * Reads a data directory. Files that a running member changes while they are read can look damaged, so damage counts only
+     * if it is found twice in a row, with the log at the same place.
      *
      * @param logDirectory the one of {@code --wal-dir}
      * @return empty if no member has started with it yet: there is no write-ahead log
      * @throws OperatorException if a file cannot be read; one that is damaged is no error
      */
     public Optional<DataDirectory> read(Path dataDirectory, Path logDirectory) throws InterruptedException {
+        Optional<DataDirectory> found = readOnce(dataDirectory, logDirectory);
+        for (int readings = 1; found.isPresent() && !found.get().startable(); readings++) {
+            DataDirectory before = found.get();
+            if (readings == MOST_READINGS) {
+                return Optional.of(new DataDirectory(before.log(), before.database(), Optional.empty()));
+            }
+            found = readOnce(dataDirectory, logDirectory);
+            if (found.filter(again ->
+                            again.log().equals(before.log()) && again.damage().equals(before.damage()))
+                    .isPresent()) {
+                break;
+            }
+        }
+        return found;
+    }
+
+    private Optional<DataDirectory> readOnce(Path dataDirectory, Path logDirectory) throws InterruptedException {
         try {
             Optional<MemberLog> log = LogReader.read(files, logDirectory);
             return log.isPresent() ? Optional.of(withDatabase(dataDirectory, log.get())) : Optional.empty();

@@ -9,9 +9,12 @@ import dev.quorate.snapshot.TinyDatabase;
 import dev.quorate.time.Sleeper;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +133,32 @@ class DataDirectoriesTest {
         assertThat(found.damage())
                 .hasValue("the write-ahead log file 0000000000000000-0000000000000000.wal has a record with a wrong"
                         + " checksum at byte " + start);
+    }
+
+    @Test
+    void doesNotCallARecordDamagedThatWasBeingWritten() throws Exception {
+        log.entry(1, 1);
+        int start = log.size();
+        Path file = log.entry(1, 2).entry(1, 3).end();
+        Path halfWritten = Files.copy(file, data.resolve("half-written"));
+        overwrite(halfWritten, start + 30, new byte[] {1});
+        AtomicBoolean first = new AtomicBoolean(true);
+        DirectoryFiles changing = new DirectoryFiles() {
+            @Override
+            public List<String> names(Path directory) throws IOException {
+                return new CopiedFiles().names(directory);
+            }
+
+            @Override
+            public SeekableByteChannel open(Path wanted) throws IOException {
+                return Files.newByteChannel(wanted.equals(file) && first.getAndSet(false) ? halfWritten : wanted);
+            }
+        };
+
+        DataDirectory found = new DataDirectories(changing).read(data).orElseThrow();
+
+        assertThat(found.damage()).isEmpty();
+        assertThat(found.lastIndex()).isEqualTo(3);
     }
 
     @Test
