@@ -114,7 +114,8 @@ class RecoverIT {
         assertThat(run("recover --user root:guessed").output()).contains("do: recover auth");
         type(advice("etcd refuses this user") + " --new-password-env NEW --yes");
 
-        assertThat(type("get kept --user root:remembered")).contains(VALUE);
+        assertThat(type("cluster up --yes --user root:remembered; get kept --user root:remembered"))
+                .contains(VALUE);
         assertThat(run("get kept").status()).isNotZero();
         assertThat(cluster.known().home().directory()).isDirectoryNotContaining("glob:**.pem");
     }

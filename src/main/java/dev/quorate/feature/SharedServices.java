@@ -91,7 +91,11 @@ public final class SharedServices implements AutoCloseable {
     }
 
     private OperationRunner makeOperations() {
-        return new OperationRunner(clusterHosts(), operationTools(), auditor(), clusterContexts()::connection);
+        return new OperationRunner(
+                clusterHosts(),
+                operationTools(),
+                auditor(),
+                new SessionConnection(clusterContexts(), sessions(), connections()));
     }
 
     private OperationTools operationTools() {

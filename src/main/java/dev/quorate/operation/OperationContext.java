@@ -156,7 +156,8 @@ public record OperationContext(
     public EtcdSettings settings(List<NodeLayout> members) {
         List<NodeSpec> served = members.stream().map(NodeLayout::member).toList();
         ClusterSpec serving = served.isEmpty() ? spec() : spec().withMembers(served);
-        return ClientSettings.of(serving, home(), pki(), saved);
+        EtcdSettings settings = ClientSettings.of(serving, home(), pki(), saved);
+        return saved.login(spec().name()).map(settings::withCredentials).orElse(settings);
     }
 
     /**

@@ -204,6 +204,9 @@ public final class OperationRunner {
     /** How a client on this machine connects to the cluster. */
     public EtcdSettings connection(KnownCluster cluster) {
         EtcdSettings settings = ClientSettings.of(cluster.spec(), cluster.home(), cluster.pki(tools.clock()), saved);
-        return ReachedMembers.of(cluster.spec(), tools.clients()).reachable(settings);
+        return ReachedMembers.of(cluster.spec(), tools.clients())
+                .reachable(saved.login(cluster.spec().name())
+                        .map(settings::withCredentials)
+                        .orElse(settings));
     }
 }

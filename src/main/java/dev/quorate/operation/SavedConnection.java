@@ -14,6 +14,11 @@ public interface SavedConnection {
 
     Optional<EtcdSettings> to(String cluster);
 
+    /** The user that the operator has named for {@code cluster}, with the password; may ask for it. */
+    default Optional<EtcdSettings.Credentials> login(String cluster) {
+        return Optional.empty();
+    }
+
     /** @throws OperatorException if no connection was saved */
     default EtcdSettings require(String cluster) {
         return to(cluster)

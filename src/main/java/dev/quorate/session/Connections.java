@@ -95,6 +95,15 @@ public final class Connections implements AutoCloseable {
         return passwords.complete(sessions.current());
     }
 
+    /** The user of the current session, if it has one. Asks for the password but does not try it: the cluster may be down. */
+    public Optional<EtcdSettings.Credentials> login() {
+        return passwords
+                .complete(sessions.current())
+                .credentials()
+                .filter(EtcdSettings.Credentials.class::isInstance)
+                .map(EtcdSettings.Credentials.class::cast);
+    }
+
     /** Tries the password and asks again while it is refused, so that later lines do not fail because of it. */
     private EtcdClient loggedIn(Session session, EtcdClient first) {
         EtcdClient client = first;

@@ -1,12 +1,15 @@
 package dev.quorate.recover.plan;
 
 import dev.quorate.command.Invocation;
+import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.guard.Risk;
+import dev.quorate.operation.ClientSettings;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
+import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.x509.PassphraseSource;
@@ -31,8 +34,15 @@ record RecoverAuthentication(Supplier<String> password, PassphraseSource passphr
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
-        return List.of(Stage.of(
-                new SetRootPassword(new RootCertificate(cluster.etcd(), cluster.pki(), passphrases), password)));
+        // Without the login of the session, which would ask for the lost password.
+        EtcdSettings settings = ClientSettings.of(cluster.spec(), cluster.home(), cluster.pki(), cluster.saved());
+        var running = new RunningCluster(
+                cluster.spec().name(),
+                cluster.tools().clients(),
+                settings,
+                cluster.tools().patience());
+        return List.of(
+                Stage.of(new SetRootPassword(new RootCertificate(running, cluster.pki(), passphrases), password)));
     }
 
     @Override
