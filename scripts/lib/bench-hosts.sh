@@ -82,14 +82,18 @@ hosts_row() {
     row "$count bare hosts to a healthy cluster (beside a shell loop)" "$loop" "$ours"
 }
 
-bench_hosts() {
+hosts_begin() {
     if ! "$root/scripts/dev/testhosts" able 2>/dev/null; then
         say "real hosts: not measured, they need root"
-        return
+        return 1
     fi
     if [[ -z $("$root/scripts/dev/testhosts" list) ]]; then hosts_ours=yes; fi
     hosts_folder=$("$root/scripts/dev/testhosts" folder)
     hosts_etcd=$("$root/scripts/fetch-etcd" 3.5.30)
+}
+
+bench_hosts() {
+    hosts_begin || return 0
     hosts_row 3
     hosts_row 6
 }

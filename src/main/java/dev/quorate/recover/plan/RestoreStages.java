@@ -16,6 +16,8 @@ import dev.quorate.spec.NodeSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The stages that make a new cluster of all members of a cluster file, with the data of one snapshot. Hosts that lost more
@@ -27,6 +29,9 @@ final class RestoreStages {
     private final RecoveryRecord record;
     private final ClusterStages stages;
     private final List<Node> nodes;
+
+    /** The members that are known to have their new data, so that their hosts are not asked before every later step. */
+    private final Set<String> replaced = ConcurrentHashMap.newKeySet();
 
     /** @param given the cluster as it is on record */
     RestoreStages(OperationContext given, PlanOptions options, RecoveryRecord record) {
@@ -140,9 +145,11 @@ final class RestoreStages {
 
     private boolean replaced(List<Node> members) throws InterruptedException {
         for (Node node : members) {
-            if (StagedData.of(node, record.mark()).progress() != StagedData.Progress.REPLACED) {
+            if (!replaced.contains(node.name())
+                    && StagedData.of(node, record.mark()).progress() != StagedData.Progress.REPLACED) {
                 return false;
             }
+            replaced.add(node.name());
         }
         return true;
     }

@@ -3,11 +3,15 @@
 # Prints an empty line for each file written. Exits with 70 where the checksum differs.
 umask 077
 trap 'rm -f -- "$new"' EXIT
+# OpenSSL takes longer to start, but uses the SHA instructions of the processor.
+checksum() {
+    if [ "$1" -gt 10000000 ] && command -v openssl >/dev/null; then openssl dgst -sha256 -r; else sha256sum; fi
+}
 while [ $# -gt 0 ]; do
     new=$1
     rm -rf -- "$new"
     head -c "$6" >"$new" || exit
-    [ "$(sha256sum <"$new" | cut -d" " -f1)" = "$5" ] || exit 70
+    [ "$(checksum "$6" <"$new" | cut -d" " -f1)" = "$5" ] || exit 70
     [ -z "$4" ] || chown -- "$4" "$new" || exit
     chmod -- "$3" "$new" && sync -- "$new" && mv -fT -- "$new" "$2" || exit
     echo
