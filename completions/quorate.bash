@@ -273,8 +273,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '1=:kubeadm environment aliases ansible ssh-config' '2=live')
         ;;
     'cluster adopt')
-        flags=(--host --unit --ssh-user --accept-new --file --force --print --sudo-password-file --sudo-password-env)
-        kinds=('--host=live' '--unit=' '--ssh-user=' '--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=')
+        flags=(--host --hosts --unit --ssh-user --accept-new --file --force --print --sudo-password-file --sudo-password-env)
+        kinds=('--host=live' '--hosts=' '--unit=' '--ssh-user=' '--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=')
         ;;
     'cluster plan')
         flags=(--file --park --allow-outage --full --sudo-password-file --sudo-password-env)
@@ -344,24 +344,24 @@ _quorate_at() { # what may stand at a place among the command words
     recover)
         words=(member collect restore force-new-cluster auth certificates timeline)
         also=(assess)
-        flags=(--file --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'recover member')
         flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
         ;;
     'recover collect')
-        flags=(--file --sudo-password-file --sudo-password-env --to)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
+        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env --to)
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
         ;;
     'recover restore')
         flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env)
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
         ;;
     'recover force-new-cluster')
-        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --in-place)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--in-place=live' '1=live')
         ;;
     'recover auth')
         flags=(--file --passphrase-file --passphrase-env --new-password-file --new-password-env)
@@ -376,8 +376,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--since=' '--file=file' '1=live')
         ;;
     'recover assess')
-        flags=(--file --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     doctor)
         flags=(--period --no-hosts --sudo-password-file --sudo-password-env)

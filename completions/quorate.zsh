@@ -273,8 +273,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '1=:kubeadm environment aliases ansible ssh-config' '2=live')
         ;;
     'cluster adopt')
-        flags=('--host:host SSH connects to for a member, if not the one in its URL' '--unit:the unit that starts etcd, if it is not found' '--ssh-user:user to log in to the hosts as' '--accept-new:accepts and remembers unknown host keys without asking' '--file:the cluster file, instead of the one kept under its name' '--force:replaces an existing file, which is kept as FILE.before' '--print:writes the file to standard output instead' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--host=live' '--unit=' '--ssh-user=' '--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=')
+        flags=('--host:host SSH connects to for a member, if not the one in its URL' '--hosts:finds the members on these hosts instead of asking the cluster, which may be down' '--unit:the unit that starts etcd, if it is not found' '--ssh-user:user to log in to the hosts as' '--accept-new:accepts and remembers unknown host keys without asking' '--file:the cluster file, instead of the one kept under its name' '--force:replaces an existing file, which is kept as FILE.before' '--print:writes the file to standard output instead' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
+        kinds=('--host=live' '--hosts=' '--unit=' '--ssh-user=' '--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=')
         ;;
     'cluster plan')
         flags=('--file:the cluster file, instead of the one kept under its name' '--park:moves aside existing data of a different etcd in a member'\''s data directory' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--full:shows new files in full, and each host separately' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
@@ -344,24 +344,24 @@ _quorate_at() { # what may stand at a place among the command words
     recover)
         next=('member:Rebuilds a corrupt member from the majority' 'collect:Saves logs, configurations and status of a cluster in one file' 'restore:Rebuilds a cluster from a snapshot' 'force-new-cluster:Rebuilds a cluster from a surviving member' 'auth:Sets a new password for root if nobody can log in' 'certificates:Replaces expired or wrong certificates, also if the cluster is down' 'timeline:Writes what was found and done in an incident as Markdown')
         also=(assess)
-        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--hosts:hosts of a cluster that has no cluster file; one is enough' '--ssh-user:with --hosts: the user for SSH' '--unit:with --hosts: the unit that starts etcd, if it is not found' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'recover member')
         flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
         ;;
     'recover collect')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--to:the archive to write (default: in this directory, named after the cluster and the time)')
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--hosts:hosts of a cluster that has no cluster file; one is enough' '--ssh-user:with --hosts: the user for SSH' '--unit:with --hosts: the unit that starts etcd, if it is not found' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--to:the archive to write (default: in this directory, named after the cluster and the time)')
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
         ;;
     'recover restore')
         flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--without:leaves out a member whose host is gone' '--host:puts a member whose host is gone on a new host; the cluster file follows' '--bump-revision:amount to add to the newest revision, so that clients notice that the data was replaced; 0 for none' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
         ;;
     'recover force-new-cluster')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--without:leaves out a member whose host is gone' '--host:puts a member whose host is gone on a new host; the cluster file follows' '--bump-revision:amount to add to the newest revision, so that clients notice that the data was replaced; 0 for none' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--without:leaves out a member whose host is gone' '--host:puts a member whose host is gone on a new host; the cluster file follows' '--bump-revision:amount to add to the newest revision, so that clients notice that the data was replaced; 0 for none' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--in-place:starts this member once with etcd'\''s force-new-cluster on its original data, then adds the others as learners; the cluster keeps its ID and revisions. Refused for releases in which that is unsafe')
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--in-place=live' '1=live')
         ;;
     'recover auth')
         flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--new-password-file:takes the new password from the first line of this file' '--new-password-env:takes the new password from this variable')
@@ -376,8 +376,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--since=' '--file=file' '1=live')
         ;;
     'recover assess')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--hosts:hosts of a cluster that has no cluster file; one is enough' '--ssh-user:with --hosts: the user for SSH' '--unit:with --hosts: the unit that starts etcd, if it is not found' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     doctor)
         flags=('--period:how long to watch the members'\'' metrics' '--no-hosts:leaves out the checks that need SSH' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')

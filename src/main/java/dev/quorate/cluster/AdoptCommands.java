@@ -6,6 +6,7 @@ import dev.quorate.command.CompletionKind;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
+import dev.quorate.etcd.Endpoint;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterHome;
 import dev.quorate.operation.ClusterHosts;
@@ -17,13 +18,14 @@ import dev.quorate.provision.found.Adoption;
 import dev.quorate.session.Connections;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.spec.ClusterSpec;
+import dev.quorate.spec.MemberUrls;
 import dev.quorate.spec.file.ClusterFile;
 import dev.quorate.spec.file.ClusterFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /** {@code cluster adopt}. */
 public final class AdoptCommands implements CommandGroup {
@@ -32,18 +34,23 @@ public final class AdoptCommands implements CommandGroup {
             "host",
             ValueTypes.TEXT.named("member=host").completing(CompletionKind.HOST),
             "host SSH connects to for a member, if not the one in its URL");
+    static final Flag<List<String>> ADDRESSES = Flag.list(
+            "hosts",
+            ValueTypes.TEXT.named("address"),
+            "finds the members on these hosts instead of asking the cluster, which may be down");
     static final Flag<Optional<String>> UNIT =
             Flag.optional("unit", ValueTypes.TEXT.named("unit"), "the unit that starts etcd, if it is not found");
     static final Flag<Boolean> ACCEPT_NEW =
             Flag.bool("accept-new", "accepts and remembers unknown host keys without asking");
 
     private final QuorateHome home;
-    private final Consumer<String> saving;
+    private final BiConsumer<String, List<Endpoint>> saving;
     private final Adopting adopting;
     private final NewCluster newCluster;
 
-    /** @param saving saves the session's connection under the name of the cluster */
-    public AdoptCommands(QuorateHome home, Connections connections, ClusterHosts hosts, Consumer<String> saving) {
+    /** @param saving saves the session's connection under the name of the cluster, with other endpoints if any are given */
+    public AdoptCommands(
+            QuorateHome home, Connections connections, ClusterHosts hosts, BiConsumer<String, List<Endpoint>> saving) {
         this.home = home;
         this.saving = saving;
         this.adopting = new Adopting(connections, hosts);
@@ -58,6 +65,7 @@ public final class AdoptCommands implements CommandGroup {
                 .arguments(ClusterExchangeCommands.NEW_NAME)
                 .flags(
                         HOSTS,
+                        ADDRESSES,
                         UNIT,
                         ClusterFlags.SSH_USER,
                         ACCEPT_NEW,
@@ -76,11 +84,12 @@ public final class AdoptCommands implements CommandGroup {
         newCluster.write(line, adoption.spec(), "The cluster " + name + ", as found on its hosts.");
         if (!line.get(ClusterFlags.PRINT) && !line.dryRun()) {
             remember(adoption.spec());
+            saveConnection(line, adoption.spec());
             line.note("next: cluster lint " + name + ", then cluster drift " + name);
         }
     }
 
-    /** Records that the cluster exists, so that it is not created again, and saves the connection to it. */
+    /** Records that the cluster exists, so that it is not created again. */
     private void remember(ClusterSpec spec) {
         ClusterHome kept = new ClusterHome(home.cluster(spec.name()));
         JoinedMembers.keep(kept, spec);
@@ -88,6 +97,21 @@ public final class AdoptCommands implements CommandGroup {
         if (Files.exists(kept.file())) {
             KnownCluster.of(ClusterFile.read(kept.file()), home).recordApplied();
         }
-        saving.accept(spec.name());
+    }
+
+    private void saveConnection(Invocation line, ClusterSpec spec) {
+        boolean asked = line.get(ADDRESSES).isEmpty();
+        saving.accept(spec.name(), asked ? List.of() : endpoints(spec));
+        if (!asked) {
+            line.note(
+                    "the connection was not tried: unless you gave --cacert, --cert and --key of a client, run this again with them and --force");
+        }
+    }
+
+    private static List<Endpoint> endpoints(ClusterSpec spec) {
+        return spec.members().stream()
+                .map(new MemberUrls(spec)::advertiseClients)
+                .map(Endpoint::new)
+                .toList();
     }
 }

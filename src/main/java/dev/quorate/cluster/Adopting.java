@@ -12,6 +12,7 @@ import dev.quorate.health.ProbeResult;
 import dev.quorate.operation.ClusterHosts;
 import dev.quorate.provision.found.Adopter;
 import dev.quorate.provision.found.Adoption;
+import dev.quorate.provision.found.HostAdopter;
 import dev.quorate.session.Connections;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.NodeSpec;
@@ -25,7 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Adopts the cluster the session is connected to. */
+/** Adopts the cluster the session is connected to, or the one on the hosts that the line names. */
 final class Adopting {
 
     private static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
@@ -39,13 +40,20 @@ final class Adopting {
     }
 
     Adoption adopt(Values line) throws InterruptedException {
-        ClusterState state = state();
-        List<Member> members = state.members().stream().map(MemberState::member).toList();
-        List<NodeSpec> nodes = Adopter.nodes(members, ways(state, line));
         SshSpec ssh =
                 line.get(ClusterFlags.SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
         SshSpec once = line.get(AdoptCommands.ACCEPT_NEW) ? ssh.acceptingNew() : ssh;
         String name = line.get(ClusterExchangeCommands.NEW_NAME);
+        List<String> addresses = line.get(AdoptCommands.ADDRESSES);
+        if (!addresses.isEmpty()) {
+            try (ClusterHosts.Hosts open = hosts.open(
+                    ClusterSpec.of(name, HostAdopter.unnamed(addresses)).withSsh(once))) {
+                return new HostAdopter(open::of, line.get(AdoptCommands.UNIT), ssh).adopt(name, addresses);
+            }
+        }
+        ClusterState state = state();
+        List<Member> members = state.members().stream().map(MemberState::member).toList();
+        List<NodeSpec> nodes = Adopter.nodes(members, ways(state, line));
         try (ClusterHosts.Hosts open = hosts.open(ClusterSpec.of(name, nodes).withSsh(once))) {
             Adoption adoption = new Adopter(open::of)
                     .adopt(nodes, new Adopter.Request(name, version(state), line.get(AdoptCommands.UNIT), ssh));
@@ -66,7 +74,7 @@ final class Adopting {
         throw OperatorException.of(
                 ExitCode.BAD_CONNECTION,
                 "no endpoint answers, so the members are unknown" + why((ProbeResult.Nothing) look),
-                "connect to the cluster first: connect ENDPOINTS --cacert … --cert … --key …");
+                "connect to the cluster first: connect ENDPOINTS --cacert … --cert … --key …; if it is down, name its hosts with --hosts");
     }
 
     private static String why(ProbeResult.Nothing nothing) {

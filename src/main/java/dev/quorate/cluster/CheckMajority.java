@@ -50,12 +50,13 @@ record CheckMajority(String member, RunningCluster others) implements Step {
         if (found.differ()) {
             return StepState.blocked(
                     "the other members differ, too; " + found.text(voters),
-                    "run recover to see which member is wrong; if several are, stop etcd on their hosts first");
+                    "run recover " + others.name()
+                            + " to see which member is wrong; if several are, stop etcd on their hosts first");
         }
         return found.hashes().size() < needed
                 ? StepState.blocked(
                         "without %s, fewer than %d members report a hash of their data".formatted(member, needed),
-                        "run recover to see what to repair first")
+                        "run recover " + others.name() + " to see what to repair first")
                 : StepState.done(found.text(voters));
     }
 

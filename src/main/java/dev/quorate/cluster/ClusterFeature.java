@@ -3,6 +3,8 @@ package dev.quorate.cluster;
 import dev.quorate.cluster.lint.SystemResolver;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CompletionKind;
+import dev.quorate.etcd.Endpoint;
+import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.ChangeOrder;
@@ -60,8 +62,12 @@ public record ClusterFeature(
                 shared.home(),
                 shared.connections(),
                 cluster -> shared.clusterHosts().open(cluster),
-                name -> shared.clusterContexts()
-                        .use(name, shared.sessions().current().etcd()));
+                this::saveConnection);
+    }
+
+    private void saveConnection(String name, List<Endpoint> others) {
+        EtcdSettings settings = shared.sessions().current().etcd();
+        shared.clusterContexts().use(name, others.isEmpty() ? settings : settings.withEndpoints(others));
     }
 
     @Override

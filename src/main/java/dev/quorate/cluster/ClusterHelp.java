@@ -131,12 +131,15 @@ final class ClusterHelp {
         read. Differences between members and problems are reported. The connection is saved as a context with the \
         cluster's name.
 
+        With --hosts it needs only SSH to one host, so it also works if the cluster is down or hosts are gone.
+
         Run cluster drift afterwards to check that the file matches the hosts. To renew the certificates, import \
         their CA with pki import.
 
         Examples:
           cluster adopt prod
-          cluster adopt prod --host etcd1=203.0.113.1 --ssh-user root --unit etcd3\
+          cluster adopt prod --host etcd1=203.0.113.1 --ssh-user root --unit etcd3
+          cluster adopt prod --hosts 10.0.0.1 --cacert ca.crt --cert client.crt --key client.key\
         """;
 
     static final String RESTART = """

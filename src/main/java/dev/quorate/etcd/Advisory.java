@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param fixed the releases that fix it
  * @param source where it is documented
- * @param command the etcdctl command that triggers it; empty if none does
+ * @param command the etcdctl command, or the flag of etcd, that triggers it; empty if none does
  */
 public record Advisory(
         Severity severity, List<Range> affected, String fixed, String what, String source, String command) {

@@ -11,10 +11,11 @@ import java.util.Optional;
  *
  * @param name of the cluster, or its first endpoint
  * @param scope see {@link ClusterEvidence#scope}
- * @param known empty without a cluster file
+ * @param known its cluster file, or what was found on its hosts; empty if only endpoints are known
  * @param client empty if this machine has nothing to connect with
  * @param obstacle why there is no client
  * @param settings of the client, else those of the session
+ * @param unknown empty if it has a cluster file
  */
 record AssessedCluster(
         String name,
@@ -22,4 +23,5 @@ record AssessedCluster(
         Optional<KnownCluster> known,
         Optional<EtcdClient> client,
         Optional<Failure> obstacle,
-        EtcdSettings settings) {}
+        EtcdSettings settings,
+        Optional<UnknownCluster> unknown) {}

@@ -3,21 +3,20 @@ package dev.quorate.recover;
 import dev.quorate.command.Invocation;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
-import dev.quorate.operation.OperationRunner;
 import dev.quorate.output.Quoting;
-import dev.quorate.session.Connections;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds the cluster that a line is about, and connects to it. */
 final class AssessedClusters {
@@ -27,9 +26,7 @@ final class AssessedClusters {
 
     private final ClusterChoice choice;
     private final Sessions sessions;
-    private final Connections connections;
-    private final EtcdClientFactory clients;
-    private final Supplier<OperationRunner> operations;
+    private final SharedServices shared;
 
     /** What is done with the cluster while there is a connection. */
     @FunctionalInterface
@@ -37,25 +34,66 @@ final class AssessedClusters {
         T on(AssessedCluster cluster) throws InterruptedException;
     }
 
-    AssessedClusters(
-            ClusterChoice choice,
-            Sessions sessions,
-            Connections connections,
-            EtcdClientFactory clients,
-            Supplier<OperationRunner> operations) {
-        this.choice = choice;
-        this.sessions = sessions;
-        this.connections = connections;
-        this.clients = clients;
-        this.operations = operations;
+    AssessedClusters(SharedServices shared) {
+        this.shared = shared;
+        this.sessions = shared.sessions();
+        this.choice = new ClusterChoice(shared.home(), sessions);
+    }
+
+    <T> T with(Invocation line, Work<T> work) throws InterruptedException {
+        return line.get(UnknownCluster.HOSTS).isEmpty() ? connected(line, work) : work.on(onHosts(line));
+    }
+
+    private AssessedCluster onHosts(Invocation line) throws InterruptedException {
+        if (line.get(ClusterChoice.NAME).isPresent()
+                || line.get(ClusterChoice.FILE).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--hosts is for a cluster without a cluster file",
+                    "give either the cluster or --hosts");
+        }
+        UnknownCluster unknown = unknown(line);
+        KnownCluster found = unknown.find(line, shared.clusterHosts(), shared.home());
+        return new AssessedCluster(
+                unknown.name(),
+                "",
+                Optional.of(found),
+                Optional.empty(),
+                Optional.empty(),
+                sessions.current().etcd(),
+                Optional.of(unknown));
+    }
+
+    private UnknownCluster atEndpoints(Invocation line) {
+        return unknown(line).at(sessions.current().etcd().endpoints());
+    }
+
+    /** It gets the name of its context, or else one that nothing has yet. */
+    private UnknownCluster unknown(Invocation line) {
+        Session session = sessions.current();
+        String name = session.cluster()
+                .filter(context -> !choice.files().has(context)
+                        && line.get(UnknownCluster.HOSTS).isEmpty())
+                .orElseGet(this::freeName);
+        return UnknownCluster.of(line, name, session.etcd().tls());
+    }
+
+    private String freeName() {
+        return Stream.iterate(1, number -> number + 1)
+                .map(number -> number == 1 ? "etcd" : "etcd-" + number)
+                .filter(name -> !Files.exists(shared.home().cluster(name))
+                        && shared.contexts().find(name).isEmpty())
+                .findFirst()
+                .orElseThrow();
     }
 
     /**
      * Makes a new connection: that of the session may be older than the problem. Without one, as when the password is refused or
      * the certificates are not on this machine, the hosts still say much.
      */
-    <T> T with(Invocation line, Work<T> work) throws InterruptedException {
+    private <T> T connected(Invocation line, Work<T> work) throws InterruptedException {
         Optional<KnownCluster> known = known(line);
+        Optional<UnknownCluster> unknown = known.isPresent() ? Optional.empty() : Optional.of(atEndpoints(line));
         Optional<KnownCluster> other = known.filter(cluster -> !isInUse(cluster));
         String name = other.map(cluster -> cluster.spec().name())
                 .orElse(sessions.current().shownName());
@@ -63,12 +101,11 @@ final class AssessedClusters {
         EtcdSettings settings;
         EtcdClient client;
         try {
-            settings = other.map(cluster -> operations
-                            .get()
+            settings = other.map(cluster -> shared.operations()
                             .connection(cluster)
                             .withTimeouts(sessions.current().etcd().timeouts()))
-                    .orElseGet(connections::settings);
-            client = clients.connect(settings);
+                    .orElseGet(shared.connections()::settings);
+            client = shared.clients().connect(settings);
         } catch (OperatorException e) {
             if (e.failure().exitCode() == ExitCode.INTERRUPTED || e.failure().exitCode() == ExitCode.BAD_ARGUMENTS) {
                 throw e;
@@ -79,10 +116,12 @@ final class AssessedClusters {
                     known,
                     Optional.empty(),
                     Optional.of(e.failure()),
-                    sessions.current().etcd()));
+                    sessions.current().etcd(),
+                    unknown));
         }
         try (client) {
-            return work.on(new AssessedCluster(name, scope, known, Optional.of(client), Optional.empty(), settings));
+            return work.on(
+                    new AssessedCluster(name, scope, known, Optional.of(client), Optional.empty(), settings, unknown));
         }
     }
 

@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
 record AssessmentView(Assessment assessment) implements View {
 
     private static final List<String> COLUMNS =
-            List.of("member", "condition", "process", "revision", "log term", "log index", "free disk");
+            List.of("member", "condition", "process", "revision", "log term", "log index", "free disk", "version");
 
-    private static final List<String> EXPENDABLE = List.of("free disk", "log index", "log term", "process");
+    private static final List<String> EXPENDABLE = List.of("version", "free disk", "log index", "log term", "process");
 
     private ClusterEvidence evidence() {
         return assessment.evidence();
@@ -52,11 +52,17 @@ record AssessmentView(Assessment assessment) implements View {
                 .put("condition", evidence().conditionOf(member).word());
         member.host().ifPresent(host -> fields.put("process", process(host)).put("free_disk", host.free()));
         member.data()
-                .ifPresent(data -> fields.put("revision", data.revision())
+                .ifPresent(data -> fields.put("member_id", Long.toHexString(data.memberId()))
+                        .put("cluster_id", Long.toHexString(data.clusterId()))
+                        .put("revision", data.revision())
                         .put("highest_revision", data.highestRevision())
                         .put("log_term", data.lastTerm())
                         .put("log_index", data.lastIndex())
                         .put("consistent_index", data.consistentIndex()));
+        member.findings()
+                .ifPresent(found ->
+                        fields.put("snapshot_index", found.installation().snapshotIndex()));
+        member.version().ifPresent(version -> fields.put("version", version));
         return fields.build();
     }
 
@@ -94,7 +100,8 @@ record AssessmentView(Assessment assessment) implements View {
                 member.host()
                         .filter(HostEvidence::knowsFree)
                         .map(host -> ByteSize.text(host.free()))
-                        .orElse(""));
+                        .orElse(""),
+                member.version().orElse(""));
     }
 
     private static String revision(MemberEvidence member) {

@@ -31,7 +31,19 @@ final class Assessor {
     }
 
     static Assessment of(ClusterEvidence evidence) {
-        return new Assessor(evidence).assess();
+        Assessment found = new Assessor(evidence).assess();
+        return evidence.unknown()
+                .filter(_ -> evidence.hosts())
+                .map(unknown -> afterAdoption(found, unknown))
+                .orElse(found);
+    }
+
+    /** No command can reach a cluster that is known only by SSH. */
+    private static Assessment afterAdoption(Assessment found, UnknownCluster unknown) {
+        List<Advice> advice = found.advice().stream()
+                .map(each -> each.command().isEmpty() ? each : unknown.adoptFor(each))
+                .toList();
+        return new Assessment(found.evidence(), found.condition(), found.reasons(), advice);
     }
 
     private Assessment assess() {
@@ -165,6 +177,12 @@ final class Assessor {
     private static List<String> of(MemberFindings found) {
         List<String> own = new ArrayList<>();
         found.data().flatMap(data -> data.damage()).ifPresent(own::add);
+        found.installation()
+                .portHolders()
+                .forEach(holder -> own.add("its port is used by " + holder + ": stop that first"));
+        if (found.installation().version().isEmpty()) {
+            own.add("its etcd program is missing or does not run");
+        }
         if (!found.reason().isEmpty()) {
             own.add("its log ends with: " + found.reason());
         }

@@ -18,7 +18,6 @@ import java.util.TreeSet;
  * @param rejected one sentence for each certificate that is not signed by the CA that must trust it
  */
 record CertificateFindings(List<ExpiredCertificate> expired, List<String> rejected) {
-    static final CertificateFindings NONE = new CertificateFindings(List.of(), List.of());
 
     /** @param authorities the CAs that sign the certificates of all members; empty if they are not known */
     static CertificateFindings of(NodeLayout layout, List<Certificate> authorities, Instant now)

@@ -19,6 +19,7 @@ enum ClusterCondition {
     MISCONFIGURED("no quorum: members cannot start with their configuration", "wrong-configuration"),
     LEADERLESS("no quorum: the members run, but elect no leader", "network-split"),
     STOPPED("no quorum, but starting the members is enough", "quorum-lost"),
+    NO_QUORUM("no quorum: too few members answer", "quorum-lost"),
     QUORUM_LOST("quorum lost: too few members are left", "quorum-lost"),
     DATA_LOST("data lost: no member that can be reached has any", "all-lost"),
     SPLIT("split: the members belong to different clusters", "two-clusters"),

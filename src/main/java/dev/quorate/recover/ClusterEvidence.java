@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param cluster its name, or its first endpoint
  * @param scope what commands need to mean this cluster, with a space before it; empty if they mean it anyway
- * @param hosts whether there is a cluster file that names its hosts
+ * @param hosts whether its hosts are known
  * @param created whether the cluster has ever run, as far as this machine knows
  * @param state what the members say together; empty if no endpoint returned the member list
  * @param refusal why etcd refuses to answer this user, if it does
@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param seen the last revision that this console has seen of it
  * @param snapshot the newest undamaged one here; not searched for while there is a quorum
  * @param serving collected only if all members serve
+ * @param unknown empty if it has a cluster file
  */
 record ClusterEvidence(
         String cluster,
@@ -42,7 +43,8 @@ record ClusterEvidence(
         List<ExpiredCertificate> expired,
         Optional<SizeLog.Entry> seen,
         Optional<LastSnapshot> snapshot,
-        ServingEvidence serving) {
+        ServingEvidence serving,
+        Optional<UnknownCluster> unknown) {
 
     ClusterEvidence {
         endpoints = List.copyOf(endpoints);

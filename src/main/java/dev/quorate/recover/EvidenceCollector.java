@@ -2,6 +2,7 @@ package dev.quorate.recover;
 
 import dev.quorate.concurrent.Daemons;
 import dev.quorate.etcd.Endpoint;
+import dev.quorate.etcd.EndpointStatus;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.failure.Failure;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -112,7 +114,7 @@ final class EvidenceCollector {
     private ClusterEvidence ofHosts(AssessedCluster assessed, KnownCluster cluster, List<NodeLayout> layouts)
             throws InterruptedException {
         try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock))) {
-            Endpoints endpoints = endpoints(assessed);
+            Endpoints endpoints = assessed.unknown().isPresent() ? overSsh(layouts) : endpoints(assessed);
             Map<String, Answer<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
             List<NodeLayout> broken = layouts.stream()
                     .filter(layout -> !serves(endpoints, layout))
@@ -143,7 +145,9 @@ final class EvidenceCollector {
     private static Map<String, Answer<HostEvidence>> await(
             HostAnswers<HostEvidence> asked, AssessedCluster assessed, Endpoints endpoints, List<NodeLayout> layouts)
             throws InterruptedException {
-        if (!endpoints.quorum() || !layouts.getFirst().spec().service().onHosts()) {
+        if (!endpoints.quorum()
+                || assessed.client().isEmpty()
+                || !layouts.getFirst().spec().service().onHosts()) {
             return asked.within(CONNECTED_BY);
         }
         Map<String, Answer<HostEvidence>> found =
@@ -226,7 +230,8 @@ final class EvidenceCollector {
                 assessed.name(),
                 assessed.scope(),
                 assessed.known().isPresent(),
-                assessed.known().filter(KnownCluster::isNew).isEmpty(),
+                assessed.unknown().isPresent()
+                        || assessed.known().filter(KnownCluster::isNew).isEmpty(),
                 endpoints.state(),
                 endpoints
                         .together()
@@ -241,7 +246,18 @@ final class EvidenceCollector {
                 assessed.known()
                         .filter(_ -> !endpoints.quorum())
                         .flatMap(known -> snapshots.apply(known.spec().name())),
-                endpoints.serving());
+                endpoints.serving(),
+                assessed.unknown());
+    }
+
+    private Endpoints overSsh(List<NodeLayout> layouts) throws InterruptedException {
+        Map<String, EndpointStatus> statuses = new HashMap<>();
+        try (var asked = HostAnswers.ask(layouts, working, StatusOverSsh::of)) {
+            asked.within(CONNECTED_BY)
+                    .forEach((name, answer) ->
+                            answer.value().flatMap(status -> status).ifPresent(status -> statuses.put(name, status)));
+        }
+        return new Endpoints(StatusOverSsh.together(layouts, statuses), List.of(), ServingEvidence.NONE);
     }
 
     private Endpoints endpoints(AssessedCluster assessed) throws InterruptedException {

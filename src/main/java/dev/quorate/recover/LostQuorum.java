@@ -75,27 +75,21 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
     }
 
     private Assessment withoutHosts() {
+        Advice hosts = evidence.unknown().orElseThrow().checkHosts();
         if (evidence.state().isEmpty()) {
             return assessment(
                     ClusterCondition.UNKNOWN,
-                    List.of(
-                            new Advice("context explain", "shows where the endpoints come from"),
-                            new Advice(
-                                    "cluster import NAME FILE",
-                                    "makes a cluster file from an inventory or the members' configurations, so that recover"
-                                            + " can look at the hosts")));
+                    List.of(hosts, new Advice("context explain", "shows where the endpoints come from")));
         }
         List<MemberEvidence> silent = are(MemberCondition.SILENT);
         if (silent.isEmpty()) {
             return leaderless();
         }
         return assessment(
-                ClusterCondition.STOPPED,
+                ClusterCondition.NO_QUORUM,
                 List.of(
-                        new Advice("", "start etcd on the hosts of " + names(silent) + ", if their data is there"),
-                        new Advice(
-                                "cluster adopt NAME",
-                                "once a member answers: makes a cluster file, so that recover can look at the hosts")));
+                        hosts,
+                        new Advice("", "start etcd on the hosts of " + names(silent) + ", if their data is there")));
     }
 
     /** What is lost depends on the data of all members, so nothing is given up before it is known. */

@@ -32,10 +32,12 @@ record MemberAdvice(ClusterEvidence evidence) {
                         replace(name) + " --host ADDRESS",
                         "only if the host of " + name + " is gone for good; else start it again");
             case SILENT ->
-                new Advice(
-                        "",
-                        "start etcd on the host of %s; only if that is gone for good, run member remove %s"
-                                .formatted(name, name + evidence.context()));
+                evidence.unknown().isPresent() && !evidence.hosts()
+                        ? evidence.unknown().get().checkHosts()
+                        : new Advice(
+                                "",
+                                "start etcd on the host of %s; only if that is gone for good, run member remove %s"
+                                        .formatted(name, name + evidence.context()));
         };
     }
 
@@ -67,14 +69,12 @@ record MemberAdvice(ClusterEvidence evidence) {
                 "copies the data of the majority; what only " + member + " has is moved aside on its host");
     }
 
-    /** Advice to run a command that needs a cluster file; without one, advice to create it. */
+    /** Advice to run a command that needs a cluster file; if only endpoints are known, advice to create it. */
     Advice onHosts(String command, String effect) {
-        return evidence.hosts()
-                ? new Advice(command, effect)
-                : new Advice(adopt(), "creates the cluster file that '" + command + "' needs; then run recover again");
-    }
-
-    String adopt() {
-        return "cluster adopt NAME";
+        Advice repair = new Advice(command, effect);
+        return evidence.unknown()
+                .filter(_ -> !evidence.hosts())
+                .map(unknown -> unknown.adoptFor(repair))
+                .orElse(repair);
     }
 }

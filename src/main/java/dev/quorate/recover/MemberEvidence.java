@@ -1,6 +1,7 @@
 package dev.quorate.recover;
 
 import dev.quorate.datadir.DataDirectory;
+import dev.quorate.etcd.EndpointStatus;
 import dev.quorate.etcd.KnownLogLine;
 import dev.quorate.health.MemberState;
 import dev.quorate.health.ProbeResult;
@@ -93,5 +94,13 @@ record MemberEvidence(
 
     static String names(List<MemberEvidence> members) {
         return members.stream().map(MemberEvidence::name).collect(Collectors.joining(", "));
+    }
+
+    /** The version of etcd that it runs, or else would start. */
+    Optional<String> version() {
+        return state.flatMap(MemberState::status)
+                .map(EndpointStatus::version)
+                .or(() -> findings.flatMap(found -> found.installation().version())
+                        .map(String::valueOf));
     }
 }

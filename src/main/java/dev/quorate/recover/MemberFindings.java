@@ -27,7 +27,11 @@ import java.util.Optional;
  * @param differences the files that are not as the cluster file wants them
  */
 record MemberFindings(
-        Optional<DataDirectory> data, String reason, List<String> differences, CertificateFindings certificates) {
+        Optional<DataDirectory> data,
+        String reason,
+        List<String> differences,
+        CertificateFindings certificates,
+        MemberInstallation installation) {
 
     MemberFindings {
         differences = List.copyOf(differences);
@@ -42,8 +46,9 @@ record MemberFindings(
         return new MemberFindings(
                 data(node),
                 service == State.DEAD ? LogReason.fatal(node).orElse("") : "",
-                differences(layout, cluster.home().isAdopted()),
-                CertificateFindings.of(layout, authorities, clock.instant()));
+                cluster.isNew() ? List.of() : differences(layout, cluster.home().isAdopted()),
+                CertificateFindings.of(layout, authorities, clock.instant()),
+                MemberInstallation.of(node, service));
     }
 
     private static Optional<DataDirectory> data(Node node) throws InterruptedException {

@@ -1,5 +1,6 @@
 package dev.quorate.recover;
 
+import dev.quorate.audit.Auditor;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.CompletionKind;
@@ -11,7 +12,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.passphrase.SudoFlags;
 import java.nio.file.Path;
-import java.time.Clock;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -32,13 +33,13 @@ final class RecoverCommands implements CommandGroup {
     private final AssessedClusters clusters;
     private final EvidenceCollector collector;
     private final EvidenceArchive archive;
-    private final Clock clock;
+    private final Auditor auditor;
 
-    RecoverCommands(AssessedClusters clusters, EvidenceCollector collector, EvidenceArchive archive, Clock clock) {
+    RecoverCommands(AssessedClusters clusters, EvidenceCollector collector, EvidenceArchive archive, Auditor auditor) {
         this.clusters = clusters;
         this.collector = collector;
         this.archive = archive;
-        this.clock = clock;
+        this.auditor = auditor;
     }
 
     @Override
@@ -51,11 +52,12 @@ final class RecoverCommands implements CommandGroup {
                     data that each member has. Then says what is wrong, which command repairs it, what that costs, and what \
                     else is possible. Changes nothing.
 
-                    Works without a quorum, and if members or hosts are gone. Without a cluster file it cannot check the \
-                    hosts. The exit status is 0 if the cluster is healthy.
+                    Works without a quorum, and if members or hosts are gone. Without a cluster file it asks the \
+                            endpoints or, with --hosts, uses nothing but SSH. The exit status is 0 if the cluster is healthy.
 
                       recover
-                      recover prod\
+                      recover prod
+                              recover --hosts 10.0.0.1,10.0.0.2 --ssh-user root\
                     """)
                         .runs(this::assess),
                 command("recover collect", "Saves logs, configurations and status of a cluster in one file")
@@ -75,11 +77,14 @@ final class RecoverCommands implements CommandGroup {
         return CommandSpec.named(words, summary)
                 .group("Recovery")
                 .arguments(ClusterChoice.NAME)
-                .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+                .flags(ClusterChoice.FILE, UnknownCluster.HOSTS, UnknownCluster.SSH_USER, UnknownCluster.UNIT)
+                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
     private void assess(Invocation line) throws Exception {
+        Instant start = auditor.clock().instant();
         Assessment assessment = clusters.with(line, cluster -> Assessor.of(collector.of(cluster)));
+        auditor.recordIfPossible(start, assessment.evidence().cluster(), assessment.event(), 0);
         line.print(new AssessmentView(assessment));
         if (assessment.condition() != ClusterCondition.HEALTHY) {
             throw OperatorException.of(ExitCode.ERROR, assessment.evidence().cluster() + " is not healthy");
@@ -98,6 +103,6 @@ final class RecoverCommands implements CommandGroup {
 
     private Path named(AssessedCluster cluster) {
         String name = cluster.name().replaceAll("[^A-Za-z0-9._-]", "-");
-        return Path.of(name + "-" + TIME.format(clock.instant()) + ".tar.gz");
+        return Path.of(name + "-" + TIME.format(auditor.clock().instant()) + ".tar.gz");
     }
 }

@@ -3,7 +3,6 @@ package dev.quorate.recover;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
-import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.LastSnapshot;
 import java.util.List;
 import java.util.Optional;
@@ -19,13 +18,8 @@ public record RecoverFeature(SharedServices shared, Function<String, Optional<La
 
     @Override
     public List<CommandGroup> commands() {
-        AssessedClusters clusters = new AssessedClusters(
-                new ClusterChoice(shared.home(), shared.sessions()),
-                shared.sessions(),
-                shared.connections(),
-                shared.clients(),
-                shared::operations);
-        return List.of(new RecoverCommands(clusters, collector(), archive(), shared.clock()), new RunbookCommands());
+        AssessedClusters clusters = new AssessedClusters(shared);
+        return List.of(new RecoverCommands(clusters, collector(), archive(), shared.auditor()), new RunbookCommands());
     }
 
     private EvidenceArchive archive() {

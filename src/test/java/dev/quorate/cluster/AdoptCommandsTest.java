@@ -67,7 +67,8 @@ class AdoptCommandsTest {
         Sessions sessions = new Sessions(resolver.forOneLine());
         Connections connections = new Connections(sessions, settings -> cluster);
         FakeInvocation line = new FakeInvocation(
-                Lines.bind(new AdoptCommands(quorateHome, connections, this::open, saved::add), words),
+                Lines.bind(
+                        new AdoptCommands(quorateHome, connections, this::open, (name, _) -> saved.add(name)), words),
                 OutputFormat.SIMPLE);
         line.command().handler().run(line);
         return line;

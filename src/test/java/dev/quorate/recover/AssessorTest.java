@@ -275,7 +275,11 @@ class AssessorTest {
 
     @Test
     void doesNotJudgeHostsThatItDoesNotKnow() {
-        expect(new BrokenCluster().withoutFile(), ClusterCondition.UNKNOWN, "context explain");
+        expect(new BrokenCluster().withoutFile(), ClusterCondition.UNKNOWN, "recover --hosts 10.0.0.1");
+        expect(
+                three().running("3.6.16").withoutFile(),
+                ClusterCondition.MIXED_VERSIONS,
+                "cluster adopt etcd --hosts 10.0.0.1");
         expect(new BrokenCluster().off().off().off(), ClusterCondition.UNKNOWN, "host facts --context prod");
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.datadir.MemberDatabase;
 import dev.quorate.datadir.MemberLog;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EndpointStatus;
+import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.etcd.Member;
 import dev.quorate.etcd.ResponseHeader;
 import dev.quorate.failure.ExitCode;
@@ -190,7 +191,8 @@ final class BrokenCluster {
                 expired,
                 seen,
                 snapshot,
-                serving);
+                serving,
+                hosts ? Optional.empty() : Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "")));
     }
 
     Assessment assessment() {
@@ -227,7 +229,12 @@ final class BrokenCluster {
     }
 
     private static MemberFindings findings(Optional<DataDirectory> data, String reason, List<String> differences) {
-        return new MemberFindings(data, reason, differences, CertificateFindings.NONE);
+        return new MemberFindings(
+                data,
+                reason,
+                differences,
+                new CertificateFindings(List.of(), List.of()),
+                new MemberInstallation(EtcdVersion.parse("3.5.30"), 0, List.of()));
     }
 
     private static Optional<DataDirectory> data(long term, long index, Optional<String> damage) {

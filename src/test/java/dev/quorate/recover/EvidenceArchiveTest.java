@@ -28,8 +28,8 @@ class EvidenceArchiveTest {
                 },
                 Clock.systemUTC(),
                 Clock.systemUTC());
-        AssessedCluster cluster =
-                new AssessedCluster("prod", "", Optional.empty(), Optional.empty(), Optional.empty(), settings());
+        AssessedCluster cluster = new AssessedCluster(
+                "prod", "", Optional.empty(), Optional.empty(), Optional.empty(), settings(), Optional.empty());
 
         archive.save(cluster, new BrokenCluster().serving().stopped(2, 9).off().assessment(), file);
 

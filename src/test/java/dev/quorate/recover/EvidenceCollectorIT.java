@@ -15,6 +15,7 @@ import dev.quorate.testing.etcd.TestCertificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -80,7 +81,13 @@ class EvidenceCollectorIT {
                 EtcdClient client = new JetcdClients().connect(etcd.settings())) {
             Assessment assessment = Assessor.of(collector()
                     .of(new AssessedCluster(
-                            "lab", "", Optional.empty(), Optional.of(client), Optional.empty(), etcd.settings())));
+                            "lab",
+                            "",
+                            Optional.empty(),
+                            Optional.of(client),
+                            Optional.empty(),
+                            etcd.settings(),
+                            Optional.of(new UnknownCluster("lab", List.of("localhost"), "")))));
 
             assertThat(assessment.condition()).isEqualTo(ClusterCondition.CERTIFICATES_EXPIRED);
         }
@@ -98,7 +105,13 @@ class EvidenceCollectorIT {
         try (EtcdClient client = cluster.connect()) {
             return Assessor.of(collector()
                     .of(new AssessedCluster(
-                            "lab", "", Optional.of(known), Optional.of(client), Optional.empty(), cluster.settings())));
+                            "lab",
+                            "",
+                            Optional.of(known),
+                            Optional.of(client),
+                            Optional.empty(),
+                            cluster.settings(),
+                            Optional.empty())));
         }
     }
 

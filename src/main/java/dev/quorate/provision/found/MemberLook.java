@@ -9,8 +9,10 @@ import dev.quorate.nodeconfig.Keeper;
 import dev.quorate.nodeconfig.Setting;
 import dev.quorate.nodeconfig.UnitFile;
 import dev.quorate.nodeconfig.UnitName;
+import dev.quorate.provision.binary.EtcdProgram;
 import dev.quorate.remote.Host;
 import dev.quorate.remote.ShellCommand;
+import dev.quorate.spec.EtcdSpec;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.file.FileText;
 import dev.quorate.x509.CertificateChain;
@@ -47,6 +49,18 @@ final class MemberLook {
             throw kept(keeper);
         });
         return new FoundMember(member, found, settings, certificates(settings), surroundings(found, settings));
+    }
+
+    /** Asks the program of a unit for its version, which is needed to read its settings. */
+    static EtcdVersion version(Host host, Optional<String> unit) throws InterruptedException {
+        MemberLook look = new MemberLook(host, EtcdSpec.DEFAULT.version());
+        FoundUnit found = look.unit(unit.isPresent() ? unit.get() : look.runningUnit());
+        Path program = Path.of(found.parsed().command().getFirst());
+        return EtcdProgram.versionAt(host, program)
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "%s on %s is not an etcd that runs".formatted(program, host.name()),
+                        "name the unit that starts etcd: --unit NAME"));
     }
 
     /** The effective settings of the etcd that {@code unit} starts. */

@@ -83,7 +83,7 @@ public record ServiceUnit(ServiceSpec service, Optional<Path> environmentFile, L
     }
 
     /** Quotes a word for {@code systemd.service(5)}: escapes quotes, backslashes, specifiers and dollar signs. */
-    private static String word(String word) {
+    public static String word(String word) {
         if (PLAIN.matcher(VARIABLE.matcher(word).replaceAll("")).matches()
                 || VARIABLE.matcher(word).matches()) {
             return word;

@@ -35,7 +35,7 @@ record CheckSurvivors(String cluster, List<Node> nodes, int voters, Path file, P
     @Override
     public StepState inspect() throws InterruptedException {
         Survivors survivors = Survivors.of(nodes, voters);
-        Optional<StepState> refusal = Files.exists(file) ? outdated(survivors) : survivors.refusal();
+        Optional<StepState> refusal = Files.exists(file) ? outdated(survivors) : survivors.refusal(cluster);
         return refusal.orElseGet(StepState::done);
     }
 

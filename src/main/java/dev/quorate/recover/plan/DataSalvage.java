@@ -20,10 +20,10 @@ import java.time.Duration;
  */
 record DataSalvage(Survivor survivor) {
 
-    private static final Duration LIMIT = Duration.ofMinutes(30);
-    private static final ShellScript COPY = ShellScript.file("copy-data", "copy the data directory");
+    static final Duration LIMIT = Duration.ofMinutes(30);
+    static final ShellScript COPY = ShellScript.file("copy-data", "copy the data directory");
     private static final ShellScript APPEND =
-            new ShellScript("complete the copied log", "truncate -s \"$2\" -- \"$1\" && cat >>\"$1\"");
+            new ShellScript("complete the log", "truncate -s \"$2\" -- \"$1\" && cat >>\"$1\"");
     private static final ShellScript APPLY = ShellScript.file("apply-log", "apply the log to the copied data");
 
     /** @throws OperatorException if etcd does not start with the copy, or does not apply its whole log */
@@ -44,7 +44,8 @@ record DataSalvage(Survivor survivor) {
         return snapshot;
     }
 
-    private void commit(Host host, Path log) throws InterruptedException {
+    /** Records in the survivor's log, or in a copy of it at {@code log}, that all its entries are committed. */
+    void commit(Host host, Path log) throws InterruptedException {
         LogEnd end = survivor.data().log().end();
         host.run(APPEND.changes(log.resolve(end.file().getFileName()), end.position())
                         .withInput(survivor.data().log().commitOfAll()))

@@ -155,12 +155,16 @@ final class Recovery {
         cluster.recordApplied();
         line.note(servedBefore ? outcomeBefore(cluster, data) : outcome(cluster, data));
         new ClientAdvice(data).lines().forEach(line::note);
+        noteLeftOut(line, cluster);
+        RecoveryRecord.delete(cluster.home());
+    }
+
+    void noteLeftOut(Invocation line, KnownCluster cluster) {
         without.stream()
                 .sorted()
-                .map(name -> "%1$s is left out: 'member replace %1$s' adds it again, with --host on another host"
-                        .formatted(name))
+                .map(name -> "%1$s is left out: 'member replace %1$s %2$s' adds it again, with --host on another host"
+                        .formatted(name, cluster.spec().name()))
                 .forEach(line::note);
-        RecoveryRecord.delete(cluster.home());
     }
 
     private String outcome(KnownCluster cluster, VerifiedSnapshot data) {

@@ -23,6 +23,7 @@ import dev.quorate.snapshot.VerifiedSnapshot;
 import dev.quorate.spec.NodeSpec;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** {@code recover restore}, {@code recover force-new-cluster} and {@code recover auth}. */
@@ -45,6 +46,11 @@ final class RecoveryCommands implements CommandGroup {
             "host",
             ValueTypes.TEXT.named("member=address").completing(CompletionKind.HOST),
             "puts a member whose host is gone on a new host; the cluster file follows");
+
+    private static final Flag<Optional<String>> IN_PLACE = Flag.optional(
+            "in-place",
+            ValueTypes.TEXT.named("member").completing(CompletionKind.HOST),
+            "starts this member once with etcd's force-new-cluster on its original data, then adds the others as learners; the cluster keeps its ID and revisions. Refused for releases in which that is unsafe");
 
     private static final String AUTH = """
     Logs in as root with a temporary certificate of the cluster's CA, sets the password that you type, and tries it. \
@@ -90,6 +96,7 @@ final class RecoveryCommands implements CommandGroup {
                               recover force-new-cluster prod --without etcd2 --without etcd3\
                             """)
                         .arguments(ClusterChoice.NAME)
+                        .flags(IN_PLACE)
                         .runs(this::forceNewCluster),
                 authentication());
     }
@@ -136,7 +143,25 @@ final class RecoveryCommands implements CommandGroup {
 
     private void forceNewCluster(Invocation line) throws Exception {
         KnownCluster cluster = onNewHosts(line);
+        Optional<NodeSpec> survivor = line.get(IN_PLACE).map(cluster::member);
+        if (survivor.isPresent()) {
+            forceInPlace(line, cluster, survivor.get());
+            return;
+        }
         run(line, cluster, new ForceNewCluster(cluster.spec().name(), recovery(line, cluster)));
+    }
+
+    private void forceInPlace(Invocation line, KnownCluster cluster, NodeSpec survivor) throws Exception {
+        Recovery recovery = recovery(line, cluster);
+        var rejoin = new RejoinMembers(survivor, recovery);
+        if (!rejoin.isDue(cluster, shared.clock().instant())) {
+            shared.operations().run(line, cluster, new ForceInPlace(cluster, survivor, recovery));
+            if (line.dryRun()) {
+                line.note("then the other members join as learners");
+                return;
+            }
+        }
+        run(line, cluster, rejoin);
     }
 
     /** Afterwards the saved connection follows members that have new addresses. */

@@ -40,7 +40,9 @@ record RestoreData(Node node, RecoveryRecord record, Path snapshot, long bump, H
         }
         List<String> changes = List.of("restore %s into %s".formatted(snapshot.getFileName(), data.data()));
         return Files.exists(snapshot)
-                ? StepState.needed("next to its data, which is not touched yet", changes)
+                ? StepState.needed(
+                        "writes after " + snapshot.getFileName() + " will be lost; its data is not touched yet",
+                        changes)
                 : StepState.unknownUntil(SalvageData.TITLE, changes);
     }
 

@@ -61,9 +61,9 @@ final class SalvageData extends InformedStep<Survivors> {
         if (survivors.found().isEmpty()) {
             List<String> reasons = new ArrayList<>(List.of("no member has data that etcd can start with"));
             reasons.addAll(survivors.losses());
-            return StepState.blocked(String.join("; ", reasons), "restore a snapshot: recover restore FILE");
+            return StepState.blocked(String.join("; ", reasons), "restore a snapshot: recover restore FILE " + cluster);
         }
-        Optional<StepState> refusal = survivors.refusal();
+        Optional<StepState> refusal = survivors.refusal(cluster);
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -72,7 +72,7 @@ final class SalvageData extends InformedStep<Survivors> {
         changes.add("copy the data of %s on its host".formatted(best.node().name()));
         changes.add("apply the whole log to the copy, with etcd cut off from the network");
         changes.add("save a snapshot of it as " + file);
-        return StepState.needed(best.described(), changes);
+        return StepState.needed(best.described() + "; later writes are lost", changes);
     }
 
     @Override

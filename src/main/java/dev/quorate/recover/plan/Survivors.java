@@ -50,7 +50,8 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
                 known);
     }
 
-    private static Optional<Survivor> look(Node node) throws InterruptedException {
+    /** Empty if {@code node} has no data. */
+    static Optional<Survivor> look(Node node) throws InterruptedException {
         return DataDirectories.on(node.host())
                 .read(node.dataDirectory(), log(node))
                 .map(data -> new Survivor(node, data));
@@ -85,7 +86,7 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
     }
 
     /** Why no new cluster may be made from them; empty if one may. */
-    Optional<StepState> refusal() {
+    Optional<StepState> refusal(String cluster) {
         if (found.stream()
                         .map(Survivor::data)
                         .mapToLong(DataDirectory::clusterId)
@@ -95,12 +96,13 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
             return Optional.of(StepState.blocked(
                     "the members have data of different clusters: " + clusters(),
                     "if a recovery was interrupted, continue with the snapshot that it saved, 'recover restore"
-                            + " survivor-TIME.db'; if another etcd ran on one of the hosts, move its data away"));
+                            + " survivor-TIME.db --context " + cluster
+                            + "'; if another etcd ran on one of the hosts, move its data away"));
         }
         return haveQuorum()
                 ? Optional.of(StepState.blocked(
                         "the cluster is not lost: %d of %d members have their data".formatted(found.size(), voters),
-                        "start them: cluster up"))
+                        "start them: cluster up " + cluster))
                 : Optional.empty();
     }
 

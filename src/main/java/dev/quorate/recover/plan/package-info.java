@@ -13,8 +13,9 @@
  *
  * <p>etcd's own {@code --force-new-cluster} loses acknowledged writes: a follower learns that an entry is committed only
  * with the next message of the leader, and etcd drops all entries that the survivor does not know to be committed. Here the
- * whole log of the survivor counts as committed, as if it had been elected leader. The flag is used only on a copy: some
- * releases cannot start a second time with data on which it was used.
+ * whole log of the survivor counts as committed, as if it had been elected leader. The flag is used on a copy: some
+ * releases cannot start a second time with data on which it was used. With the others, the operator may choose to use it on the
+ * original ({@link dev.quorate.recover.plan.ForceInPlace}).
  *
  * <p>The package stands on {@code operation}, {@code snapshot} and {@code datadir}.
  */

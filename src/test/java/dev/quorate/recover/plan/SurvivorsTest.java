@@ -51,7 +51,7 @@ class SurvivorsTest {
                 .mapToObj(cluster -> survivor(cluster, 9, Optional.empty()))
                 .toList();
         return new Survivors(found, List.of(), voters)
-                .refusal()
+                .refusal("prod")
                 .map(StepState::toString)
                 .orElse("");
     }

@@ -16,20 +16,28 @@ members:
     condition: stopped
     process: dead
     free_disk: 50000000000
+    member_id: "1"
+    cluster_id: c1
     revision: 0
     highest_revision: 20
     log_term: 3
     log_index: 20
     consistent_index: 0
+    snapshot_index: 0
+    version: "3.5.30"
   - name: etcd2
     condition: no-leader
     process: running
     free_disk: 50000000000
+    member_id: "1"
+    cluster_id: c1
     revision: 0
     highest_revision: 15
     log_term: 4
     log_index: 15
     consistent_index: 0
+    snapshot_index: 0
+    version: "3.5.30"
   - name: etcd3
     condition: host-silent
   - name: etcd4

@@ -1,0 +1,145 @@
+package dev.quorate.provision.found;
+
+import dev.quorate.concurrent.ParallelWork;
+import dev.quorate.datadir.DataDirectories;
+import dev.quorate.datadir.DataDirectory;
+import dev.quorate.etcd.EtcdVersion;
+import dev.quorate.etcd.Member;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
+import dev.quorate.nodeconfig.Setting;
+import dev.quorate.remote.Host;
+import dev.quorate.spec.NodeSpec;
+import dev.quorate.spec.SshSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adopts a cluster from its hosts alone, so it also works if no member answers and some hosts are gone. The member list is that
+ * in the most complete data directory.
+ *
+ * @param hosts returns the host of a member
+ * @param unit the unit that starts etcd on every host; searched for if empty
+ */
+public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit, SshSpec ssh) {
+    private static final int AT_ONCE = 16;
+
+    private record Installed(FoundMember member, EtcdVersion version, Optional<DataDirectory> data) {}
+
+    /** The hosts at {@code addresses}, named after them because their members are not known yet. */
+    public static List<NodeSpec> unnamed(List<String> addresses) {
+        return addresses.stream()
+                .distinct()
+                .map(address -> NodeSpec.of(address, address))
+                .toList();
+    }
+
+    /**
+     * @param addresses of hosts, for SSH; one that answers is enough
+     * @throws OperatorException if etcd is found on none of them
+     */
+    public Adoption adopt(String name, List<String> addresses) throws InterruptedException {
+        Map<String, OperatorException> failures = Collections.synchronizedMap(new TreeMap<>());
+        List<Installed> found = new ArrayList<>(inspect(addresses, failures));
+        if (found.isEmpty()) {
+            throw failures.values().iterator().next();
+        }
+        found.addAll(inspect(
+                missing(found).stream()
+                        .map(NodeSpec::address)
+                        .filter(address -> !addresses.contains(address))
+                        .toList(),
+                failures));
+        Map<String, FoundMember> members = new TreeMap<>();
+        found.forEach(each -> members.putIfAbsent(each.member().member().name(), each.member()));
+        EtcdVersion oldest = found.stream()
+                .map(Installed::version)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        Adoption adoption = Adoption.of(name, List.copyOf(members.values()), oldest, ssh);
+        List<NodeSpec> all = Stream.concat(adoption.spec().members().stream(), missing(found).stream())
+                .sorted(Comparator.comparing(NodeSpec::name))
+                .toList();
+        List<String> remarks = new ArrayList<>(adoption.remarks());
+        failures.forEach((address, failure) -> remarks.add(address + " is taken to be like the other hosts: "
+                + failure.failure().what()));
+        return new Adoption(adoption.spec().withMembers(all), remarks);
+    }
+
+    private List<Installed> inspect(List<String> addresses, Map<String, OperatorException> failures)
+            throws InterruptedException {
+        List<Optional<Installed>> found = new ParallelWork(AT_ONCE).all(unnamed(addresses), node -> {
+            try {
+                return Optional.of(inspect(node));
+            } catch (OperatorException e) {
+                if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                    throw e;
+                }
+                failures.put(node.address(), e);
+                return Optional.empty();
+            }
+        });
+        return found.stream().flatMap(Optional::stream).toList();
+    }
+
+    private Installed inspect(NodeSpec node) throws InterruptedException {
+        Host host = hosts.apply(node);
+        EtcdVersion version = MemberLook.version(host, unit);
+        FoundMember found = new MemberLook(host, version).at(node, unit);
+        NodeSpec named = NodeSpec.of(found.setting(Setting.NAME).orElse("default"), node.address());
+        return new Installed(
+                new FoundMember(named, found.unit(), found.found(), found.certificates(), found.host()).placed(),
+                version,
+                data(host, found));
+    }
+
+    private static Optional<DataDirectory> data(Host host, FoundMember member) throws InterruptedException {
+        Optional<Path> directory = member.path(Setting.DATA_DIR);
+        return directory.isEmpty()
+                ? Optional.empty()
+                : DataDirectories.on(host)
+                        .read(
+                                directory.get(),
+                                member.path(Setting.WAL_DIR)
+                                        .orElse(directory.get().resolve("member/wal")));
+    }
+
+    /** The members of the cluster whose hosts have not been inspected. */
+    private static List<NodeSpec> missing(List<Installed> found) {
+        List<Member> listed = found.stream()
+                .flatMap(each -> each.data().stream())
+                .sorted(DataDirectory.BEST_FIRST)
+                .flatMap(data -> data.database().stream())
+                .map(database -> database.cluster().members().stream()
+                        .filter(Member::started)
+                        .toList())
+                .findFirst()
+                .orElse(List.of());
+        Set<String> names = found.stream()
+                .map(each -> each.member().member().name())
+                .collect(Collectors.toCollection(HashSet::new));
+        return Adopter.nodes(listed.isEmpty() ? configured(found.getFirst().member()) : listed, Map.of()).stream()
+                .filter(node -> names.add(node.name()))
+                .toList();
+    }
+
+    /** The members in {@code initial-cluster}, which may be out of date. */
+    private static List<Member> configured(FoundMember member) {
+        return member.list(Setting.INITIAL_CLUSTER).stream()
+                .map(entry -> entry.split("=", 2))
+                .filter(parts -> parts.length == 2)
+                .map(parts -> new Member(0, parts[0], List.of(parts[1]), List.of(), false))
+                .toList();
+    }
+}

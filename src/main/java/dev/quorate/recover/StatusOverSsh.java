@@ -1,0 +1,115 @@
+package dev.quorate.recover;
+
+import dev.quorate.etcd.Endpoint;
+import dev.quorate.etcd.EndpointStatus;
+import dev.quorate.etcd.Member;
+import dev.quorate.etcd.ResponseHeader;
+import dev.quorate.health.ClusterState;
+import dev.quorate.health.MemberState;
+import dev.quorate.health.ProbeResult;
+import dev.quorate.provision.node.JoiningMember;
+import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.remote.ServiceStatus;
+import dev.quorate.remote.ShellScript;
+import dev.quorate.spec.ClusterCertificates;
+import dev.quorate.spec.MemberUrls;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Asks members for their status with etcdctl on their own hosts, if this machine has no certificate for them. Their peer
+ * certificates are valid for clients, and no key leaves a host.
+ */
+final class StatusOverSsh {
+    private static final ShellScript ASK = ShellScript.file("ask-member", "ask the member for its status");
+    private static final Pattern FIELD = Pattern.compile("(?m)^\"(\\w+)\" : \"?(.*?)\"?$");
+
+    private StatusOverSsh() {}
+
+    /** Empty if the member does not answer, or the host has no etcdctl. */
+    static Optional<EndpointStatus> of(NodeLayout layout) throws InterruptedException {
+        if (layout.node().state() != ServiceStatus.State.RUNNING) {
+            return Optional.empty();
+        }
+        ClusterCertificates files = new ClusterCertificates(layout.spec());
+        ClusterCertificates.Pair own = files.peer(layout.member());
+        return parse(layout.host()
+                .run(ASK.reads(
+                        layout.spec().etcd().directory(),
+                        endpoint(layout).authority(),
+                        files.authority(),
+                        own.certificate(),
+                        own.key()))
+                .text());
+    }
+
+    private static Endpoint endpoint(NodeLayout layout) {
+        return new Endpoint(new MemberUrls(layout.spec()).advertiseClients(layout.member()));
+    }
+
+    /** @param text as {@code endpoint status -w fields} prints it */
+    static Optional<EndpointStatus> parse(String text) {
+        Map<String, String> fields = new HashMap<>();
+        FIELD.matcher(text).results().forEach(field -> fields.put(field.group(1), field.group(2)));
+        Function<String, Long> number = name -> Long.parseUnsignedLong(fields.getOrDefault(name, ""));
+        try {
+            var header = new ResponseHeader(
+                    number.apply("ClusterID"),
+                    number.apply("MemberID"),
+                    number.apply("Revision"),
+                    number.apply("RaftTerm"));
+            return Optional.of(new EndpointStatus(
+                    header,
+                    fields.getOrDefault("Version", ""),
+                    number.apply("DBSize"),
+                    0,
+                    number.apply("Leader"),
+                    number.apply("RaftIndex"),
+                    number.apply("RaftTerm"),
+                    number.apply("RaftAppliedIndex"),
+                    Boolean.parseBoolean(fields.get("IsLearner")),
+                    List.of(fields.getOrDefault("Errors", "").replaceAll("[\\[\\]]", ""))));
+        } catch (NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The state of the cluster that most members belong to; empty if none has answered.
+     *
+     * @param statuses by the name of the member
+     */
+    static Optional<ProbeResult> together(List<NodeLayout> members, Map<String, EndpointStatus> statuses) {
+        List<Long> ids = statuses.values().stream()
+                .map(status -> status.header().clusterId())
+                .toList();
+        return ids.stream()
+                .max(Comparator.comparingInt(id -> Collections.frequency(ids, id)))
+                .map(id -> new ClusterState(
+                        id,
+                        members.stream()
+                                .map(layout -> state(layout, id, statuses))
+                                .toList(),
+                        Optional.empty()));
+    }
+
+    private static MemberState state(NodeLayout layout, long clusterId, Map<String, EndpointStatus> statuses) {
+        Optional<EndpointStatus> status = Optional.ofNullable(
+                        statuses.get(layout.member().name()))
+                .filter(found -> found.header().clusterId() == clusterId);
+        var member = new Member(
+                status.map(found -> found.header().memberId()).orElse(-1L),
+                layout.member().name(),
+                new JoiningMember(layout.node()).peerUrls(),
+                List.of(endpoint(layout).text()),
+                status.filter(EndpointStatus::learner).isPresent());
+        return new MemberState(member, Optional.of(endpoint(layout)), status, Optional.empty(), Duration.ZERO);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.quorate.recover;
+
+import dev.quorate.command.Flag;
+import dev.quorate.command.ValueTypes;
+import dev.quorate.command.Values;
+import dev.quorate.etcd.Endpoint;
+import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.operation.ClusterHome;
+import dev.quorate.operation.ClusterHosts;
+import dev.quorate.operation.KnownCluster;
+import dev.quorate.output.Quoting;
+import dev.quorate.provision.found.HostAdopter;
+import dev.quorate.remote.ReadOnlyHost;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.spec.ClusterSpec;
+import dev.quorate.spec.SshSpec;
+import dev.quorate.spec.file.ClusterDocument;
+import dev.quorate.spec.file.SpecWriter;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A cluster without a cluster file, known only by its endpoints or by its hosts.
+ *
+ * @param name that its file would get
+ * @param hosts for SSH; empty if only endpoints are known
+ * @param flags what else is needed to adopt it, each with a space before it
+ */
+record UnknownCluster(String name, List<String> hosts, String flags) {
+    static final Flag<List<String>> HOSTS = Flag.list(
+            "hosts", ValueTypes.TEXT.named("address"), "hosts of a cluster that has no cluster file; one is enough");
+    static final Flag<Optional<String>> SSH_USER =
+            Flag.optional("ssh-user", ValueTypes.TEXT.named("user"), "with --hosts: the user for SSH");
+    static final Flag<Optional<String>> UNIT = Flag.optional(
+            "unit", ValueTypes.TEXT.named("unit"), "with --hosts: the unit that starts etcd, if it is not found");
+
+    /** @param tls how the operator connects to it */
+    static UnknownCluster of(Values line, String name, EtcdSettings.Tls tls) {
+        return new UnknownCluster(
+                name,
+                line.get(HOSTS),
+                flag("ssh-user", line.get(SSH_USER))
+                        + flag("unit", line.get(UNIT))
+                        + flag("cacert", tls.caCertificate())
+                        + flag("cert", tls.certificate())
+                        + flag("key", tls.key()));
+    }
+
+    private static String flag(String name, Optional<?> value) {
+        return value.map(given -> " --" + name + " " + Quoting.of(given.toString()))
+                .orElse("");
+    }
+
+    /** With the hosts of {@code endpoints}, unless the operator has named hosts. */
+    UnknownCluster at(List<Endpoint> endpoints) {
+        return hosts.isEmpty()
+                ? new UnknownCluster(
+                        name, endpoints.stream().map(Endpoint::host).distinct().toList(), flags)
+                : this;
+    }
+
+    /** Reads what its cluster file would say from its hosts. Nothing is written. */
+    KnownCluster find(Values line, ClusterHosts connections, QuorateHome home) throws InterruptedException {
+        SshSpec ssh = line.get(SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
+        try (ClusterHosts.Hosts open = connections.open(
+                ClusterSpec.of(name, HostAdopter.unnamed(hosts)).withSsh(ssh))) {
+            ClusterSpec spec = new HostAdopter(member -> new ReadOnlyHost(open.of(member)), line.get(UNIT), ssh)
+                    .adopt(name, hosts)
+                    .spec();
+            ClusterHome unused = new ClusterHome(home.cluster(name));
+            return new KnownCluster(ClusterDocument.parse(unused.file(), SpecWriter.write(spec, name)), spec, unused);
+        }
+    }
+
+    /** What to do before {@code repair}, which needs a cluster file. */
+    Advice adoptFor(Advice repair) {
+        return new Advice(
+                "cluster adopt " + name + reach(),
+                "creates the cluster file for the next step, '%s': %s".formatted(repair.command(), repair.effect()));
+    }
+
+    Advice checkHosts() {
+        return new Advice("recover" + reach(), "checks the hosts and their data by SSH");
+    }
+
+    private String reach() {
+        return " --hosts " + Quoting.of(String.join(",", hosts)) + flags;
+    }
+}

@@ -1,0 +1,99 @@
+package dev.quorate.recover.plan;
+
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
+import dev.quorate.guard.Risk;
+import dev.quorate.operation.ClusterOperation;
+import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.OperationContext;
+import dev.quorate.plan.PlanReport;
+import dev.quorate.plan.Stage;
+import dev.quorate.plan.Step;
+import dev.quorate.plan.StepState;
+import dev.quorate.provision.node.Node;
+import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.step.host.CheckBinaries;
+import dev.quorate.provision.step.member.StopMember;
+import dev.quorate.spec.ClusterSpec;
+import dev.quorate.spec.MemberSettings.State;
+import dev.quorate.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Continues a cluster that has lost its quorum on the original data of one member, as etcd's documentation does. The cluster keeps
+ * its ID and its revisions. {@link RejoinMembers} follows.
+ */
+record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) implements ClusterOperation {
+    /** @throws OperatorException if systemd does not run the members, or {@code survivor} is left out */
+    ForceInPlace {
+        if (!cluster.spec().service().onHosts()
+                || !recovery.members(cluster.spec()).contains(survivor)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "--in-place needs a member that systemd runs and that --without does not name",
+                    "leave out --in-place");
+        }
+    }
+
+    @Override
+    public String name() {
+        return "recover force-new-cluster";
+    }
+
+    @Override
+    public List<NodeSpec> hosts(ClusterSpec spec) {
+        return recovery.members(spec);
+    }
+
+    @Override
+    public Optional<Step> check(NodeLayout member, Set<String> unreachable) {
+        return Optional.of(recovery.check(member, unreachable, 0));
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext context) {
+        NodeLayout member = context.reached().stream()
+                .filter(layout -> layout.member().equals(survivor))
+                .findFirst()
+                .orElseGet(() -> context.layout(survivor, State.NEW));
+        List<Node> nodes = OperationContext.nodes(context.reached());
+        return List.of(
+                recovery.checkLeftOut(context),
+                Stage.of(new CheckBinaries(member.node())),
+                Stage.of(new CheckInPlace(
+                        context.spec().name(),
+                        member.node(),
+                        nodes,
+                        context.all().size())),
+                Stage.parallel(nodes, StopMember::new),
+                Stage.of(new ForceMember(
+                        member.node(), context.timestamp(), context.tools().patience())),
+                Stage.of(context.remember(List.of(survivor.name()))),
+                Stage.of(RejoinMembers.announce(context, survivor)));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        String kept = preview.outcomes().stream()
+                .filter(outcome -> outcome.step() instanceof CheckInPlace)
+                .map(outcome -> outcome.before() instanceof StepState.Done done ? done.found() : "")
+                .collect(Collectors.joining());
+        return new Risk.Loss(
+                "%s becomes the only member: %s. Later writes, which only the lost members had, are lost"
+                        .formatted(survivor.name(), kept),
+                cluster.spec().name());
+    }
+
+    @Override
+    public OperatorException explained(OperatorException failure) {
+        return recovery.explained(failure);
+    }
+
+    @Override
+    public void begin(KnownCluster known) {
+        known.keep();
+    }
+}

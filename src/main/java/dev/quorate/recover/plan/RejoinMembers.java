@@ -1,0 +1,81 @@
+package dev.quorate.recover.plan;
+
+import dev.quorate.command.Invocation;
+import dev.quorate.guard.Risk;
+import dev.quorate.operation.ClusterHome;
+import dev.quorate.operation.ClusterOperation;
+import dev.quorate.operation.ClusterUp;
+import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.OperationContext;
+import dev.quorate.plan.PlanReport;
+import dev.quorate.plan.Stage;
+import dev.quorate.plan.Step;
+import dev.quorate.provision.step.host.KeepRecord;
+import dev.quorate.provision.step.member.StartMember;
+import dev.quorate.spec.ClusterSpec;
+import dev.quorate.spec.NodeSpec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Starts the member that {@link ForceInPlace} has made the only one, and adds the others again as learners. */
+record RejoinMembers(NodeSpec survivor, Recovery recovery) implements ClusterOperation {
+    /** After this time, the same command is about a new loss of the quorum. */
+    private static final Duration VALID = Duration.ofHours(1);
+
+    private static Path journal(ClusterHome home, NodeSpec survivor) {
+        return RecoveryRecord.file(home).resolveSibling("rejoining-" + survivor.name());
+    }
+
+    /** Records that only this operation is left of the recovery. */
+    static Step announce(OperationContext context, NodeSpec survivor) {
+        return new KeepRecord(
+                context.tools().here(),
+                "record recovery",
+                journal(context.home(), survivor),
+                Optional.of(context.timestamp() + "\n"));
+    }
+
+    /** Whether an interrupted recovery has come as far as this operation. */
+    boolean isDue(KnownCluster cluster, Instant now) {
+        return Instant.ofEpochMilli(journal(cluster.home(), survivor).toFile().lastModified())
+                .plus(VALID)
+                .isAfter(now);
+    }
+
+    @Override
+    public String name() {
+        return "recover force-new-cluster";
+    }
+
+    @Override
+    public List<NodeSpec> hosts(ClusterSpec spec) {
+        return recovery.members(spec);
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext context) {
+        return Stage.sequence(
+                List.of(
+                        Stage.parallel(context.current(), member -> new StartMember(member.node())),
+                        Stage.of(context.awaitHealthy())),
+                new ClusterUp(recovery.options()).plan(context),
+                List.of(Stage.of(new KeepRecord(
+                        context.tools().here(), "end recovery", journal(context.home(), survivor), Optional.empty()))));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption(survivor.name() + " starts, and the others join it; their old data is moved aside");
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        cluster.recordApplied();
+        line.note("%s serves again with the data of %s; writes that only the others had are lost"
+                .formatted(cluster.spec().name(), survivor.name()));
+        recovery.noteLeftOut(line, cluster);
+    }
+}
