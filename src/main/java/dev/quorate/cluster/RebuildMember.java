@@ -13,7 +13,7 @@ import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.provision.step.member.MoveLeader;
 import dev.quorate.provision.step.member.StopMember;
-import dev.quorate.spec.ClusterSpec;
+import dev.quorate.spec.MemberSettings.State;
 import dev.quorate.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +34,8 @@ record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
     }
 
     @Override
-    public List<NodeSpec> hosts(ClusterSpec cluster) {
-        return replacement.hosts(cluster);
+    public boolean needs(NodeSpec host, KnownCluster cluster) {
+        return replacement.needs(host, cluster);
     }
 
     @Override
@@ -54,7 +54,8 @@ record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
         return List.of(
                 Stage.of(new CheckMajority(member(), others)),
                 Stage.of(new MoveLeader(member(), others)),
-                Stage.parallel(cluster.reached(), layout -> new StopMember(layout.node())),
+                Stage.of(new StopMember(
+                        cluster.layout(replacement.member(), State.NEW).node())),
                 Stage.of(new DisarmCorruptAlarm(others)));
     }
 
