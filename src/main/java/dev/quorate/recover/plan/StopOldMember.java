@@ -27,6 +27,9 @@ record StopOldMember(Node node, String mark) implements Step {
 
     @Override
     public void apply() throws InterruptedException {
+        // A leader that is asked to stop waits 7 s for a successor, and there is none. All that it acknowledged is in
+        // its log.
+        node.host().services().kill(node.service());
         member().apply();
     }
 
