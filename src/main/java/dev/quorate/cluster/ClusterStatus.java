@@ -45,6 +45,11 @@ public final class ClusterStatus {
 
     /** Uses the session as later lines will see it, not the one that this line began with. */
     StatusReport lookFromNowOn() throws Exception {
+        boolean ownLogin = sessions.current().login().isPresent()
+                && sessions.standing().login().isEmpty();
+        if (ownLogin && sessions.current().cluster().equals(sessions.standing().cluster())) {
+            return look();
+        }
         return sessions.under(sessions.standing(), this::look);
     }
 

@@ -97,10 +97,11 @@ public record MemberSteps(
      * may hide members that serve from this machine.
      */
     Step restartIfSilent(OperationContext cluster) {
+        RunningCluster all = cluster.etcd();
         return new RestartSilentMember(layout.node(), cluster.etcd(List.of(layout)), () -> {
             for (RestartCause cause : restartCauses()) {
                 if (cause.look() instanceof StepState.Needed outdated) {
-                    return servesWithoutIt(cluster.etcd()) ? outdated : StepState.done();
+                    return servesWithoutIt(all) ? outdated : StepState.done();
                 }
             }
             return StepState.done();
