@@ -48,13 +48,19 @@ final class KeySource implements CompletionSource {
     /** If all names continue with the same segment, completes the segment after it too, so that one Tab is enough. */
     private Proposals propose(EtcdClient client, String typed, Consumer<List<Proposal>> soFar)
             throws InterruptedException, ExecutionException {
-        List<Bytes> known = knownKeys.of(client);
-        Proposals found = new KeyScan(client.keys(), Bytes.of(typed), soFar).run(known);
+        KnownKeys.KeySample known = knownKeys.of(client);
+        Consumer<List<Proposal>> shown = known.smallStore() ? onlyChoices(soFar) : soFar;
+        Proposals found = new KeyScan(client.keys(), Bytes.of(typed), shown).run(known.keys());
         for (int depth = 0; depth < DEEPEST_DESCENT && isOnlyAPart(found); depth++) {
             Bytes part = Bytes.of(found.list().getFirst().value());
-            found = new KeyScan(client.keys(), part, soFar).run(known);
+            found = new KeyScan(client.keys(), part, shown).run(known.keys());
         }
         return found;
+    }
+
+    /** A single proposal of an unfinished search can only be listed. A moment later it can be inserted. */
+    private static Consumer<List<Proposal>> onlyChoices(Consumer<List<Proposal>> soFar) {
+        return found -> soFar.accept(found.size() > 1 ? found : List.of());
     }
 
     private static boolean isOnlyAPart(Proposals found) {

@@ -31,8 +31,11 @@ final class KnownKeys {
         this.clock = clock;
     }
 
+    /** Some keys of a store; none if it is small or its history was compacted. */
+    record KeySample(boolean smallStore, List<Bytes> keys) {}
+
     /** @param before the keys to use until {@code search} has ended; empty for a client's first search */
-    private record Known(EtcdClient of, Instant since, Future<List<Bytes>> search, Optional<List<Bytes>> before) {}
+    private record Known(EtcdClient of, Instant since, Future<KeySample> search, Optional<KeySample> before) {}
 
     /** Starts the first search for {@code client}, unless that was already done. */
     synchronized void prepare(EtcdClient client) {
@@ -42,7 +45,7 @@ final class KnownKeys {
     }
 
     /** Waits only for the first search. Later ones run in the background, so some keys may no longer exist. */
-    List<Bytes> of(EtcdClient client) throws InterruptedException, ExecutionException {
+    KeySample of(EtcdClient client) throws InterruptedException, ExecutionException {
         Known current = refreshed(client);
         return current.search.isDone() || current.before.isEmpty() ? current.search.get() : current.before.get();
     }
@@ -57,8 +60,9 @@ final class KnownKeys {
         return known;
     }
 
-    private Known search(EtcdClient client, Optional<List<Bytes>> before) {
-        FutureTask<List<Bytes>> search = new FutureTask<>(() -> isSmall(client) ? List.of() : RecentKeys.of(client));
+    private Known search(EtcdClient client, Optional<KeySample> before) {
+        FutureTask<KeySample> search = new FutureTask<>(
+                () -> isSmall(client) ? new KeySample(true, List.of()) : new KeySample(false, RecentKeys.of(client)));
         Thread.ofVirtual().name("known keys").start(search);
         return new Known(client, clock.instant(), search, before);
     }
