@@ -13,6 +13,7 @@ import dev.quorate.plan.PlanRunner;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
+import dev.quorate.testing.Auditors;
 import dev.quorate.testing.MovableClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -172,5 +173,17 @@ class TimelineTest {
                         .run("recover", "timeline", "--since", "36500d")
                         .output())
                 .startsWith("# Timeline of prod\n");
+    }
+
+    @Test
+    void showsTheStartOfALineOnlyIfItsEndIsMissing() throws IOException {
+        Auditor auditor = Auditors.in(home);
+        auditor.record(clock.instant(), "lab", AuditEvent.of(AuditEvent.Kind.START, "del a", List.of()), 0);
+        auditor.record(clock.instant(), "lab", AuditEvent.of(AuditEvent.Kind.START, "del b", List.of()), 0);
+        auditor.record(clock.instant(), "lab", AuditEvent.of(AuditEvent.Kind.CHANGE, "del a", List.of()), 0);
+
+        assertThat(new Program(home).run("audit", "show", "lab").output())
+                .hasLineCount(2)
+                .contains("change, del a", "no end recorded: del b");
     }
 }

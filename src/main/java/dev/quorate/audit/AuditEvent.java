@@ -17,6 +17,8 @@ public record AuditEvent(Kind kind, String plan, String host, String text, List<
     public enum Kind {
         /** A command line that changes nothing, or a dry run. */
         READ,
+        /** The start of a command line that can destroy data, in case the console is killed before its end. */
+        START,
         /** A command line that can change something. */
         CHANGE,
         /** The condition in which {@code recover} found a cluster. */

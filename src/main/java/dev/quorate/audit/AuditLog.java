@@ -14,7 +14,7 @@ import java.time.Duration;
 
 /**
  * Appends entries to a file that only its owner can read. Several consoles can share the file. It is opened for each
- * entry, so moving it away starts a new log, also in consoles that are running.
+ * entry, so moving it away with its {@link ChainHead} starts a new log, also in consoles that are running.
  *
  * <p>Nothing is read or written through a channel, which an interrupted thread cannot use. So interrupted commands are
  * recorded too.
@@ -28,6 +28,7 @@ public final class AuditLog {
             new Polling(Sleeper.real(), Duration.ofSeconds(3), Duration.ofMillis(1));
 
     private final Path file;
+    private boolean waitedInVain;
 
     public AuditLog(Path file) {
         this.file = file;
@@ -65,7 +66,7 @@ public final class AuditLog {
 
     /** If the log has become shorter, continues after the line that was removed, so that the gap stays visible. */
     private String previousHash(ChainHead head, String end) throws IOException {
-        boolean shortened = !end.isEmpty() && Files.size(file) < head.size();
+        boolean shortened = Files.size(file) < head.size();
         return shortened ? head.hash() : ChainedLine.parse(end.stripTrailing()).hash();
     }
 
@@ -83,10 +84,10 @@ public final class AuditLog {
      * Locks {@code head} until it is closed. Continues without the lock after a while: a suspended console must not block
      * the one that repairs a cluster.
      */
-    private static void lock(RandomAccessFile head) {
+    private void lock(RandomAccessFile head) {
         boolean interrupted = Thread.interrupted();
         try {
-            OTHER_CONSOLES.until(() -> mayWrite(head));
+            waitedInVain = waitedInVain ? !mayWrite(head) : !OTHER_CONSOLES.until(() -> mayWrite(head));
         } catch (InterruptedException e) {
             interrupted = true;
         }

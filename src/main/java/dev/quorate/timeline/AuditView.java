@@ -39,6 +39,7 @@ record AuditView(List<AuditEntry> entries) implements TableView {
     private static String what(AuditEvent event) {
         return switch (event.kind()) {
             case READ, CHANGE -> event.text();
+            case START -> "started, no end recorded: " + event.text();
             case ASSESSMENT -> "found: " + event.text();
             case PLAN -> "plan started: " + event.text();
             case STEP, HOST -> event.host() + ": " + event.text();

@@ -66,6 +66,7 @@ record TimelineView(String cluster, List<AuditEntry> entries) implements View {
         AuditEvent event = entry.event();
         return switch (event.kind()) {
             case READ, CHANGE -> text(entry.user()) + " ran " + code(event.text()) + result(entry);
+            case START -> text(entry.user()) + " started " + code(event.text()) + "; **no end was recorded**";
             case ASSESSMENT -> "**Found:** " + text(event.text());
             case PLAN ->
                 "Plan " + code(event.text()) + " started"

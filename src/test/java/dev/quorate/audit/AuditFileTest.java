@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AuditFileTest {
 
@@ -69,14 +70,16 @@ class AuditFileTest {
         assertThat(verify().problems().getFirst()).startsWith(problem);
     }
 
-    @Test
-    void laterEntriesDoNotHideThatTheEndWasRemoved() throws IOException {
-        Files.write(file, Files.readAllLines(file).subList(0, 2));
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void laterEntriesDoNotHideThatTheEndWasRemoved(int left) throws IOException {
+        Files.write(file, Files.readAllLines(file).subList(0, left));
 
         record("put d");
         record("put e");
 
-        assertThat(verify().problems()).containsExactly("line 3 was changed, or entries before it were removed");
+        assertThat(verify().problems())
+                .containsExactly("line " + (left + 1) + " was changed, or entries before it were removed");
     }
 
     @Test
@@ -86,6 +89,7 @@ class AuditFileTest {
         assertThat(new AuditFile(file).verify(noted).problems()).isEmpty();
 
         Files.delete(file);
+        Files.delete(ChainHead.fileOf(file));
         record("put e");
 
         assertThat(verify().problems()).isEmpty();

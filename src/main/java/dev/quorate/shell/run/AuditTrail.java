@@ -42,8 +42,8 @@ public final class AuditTrail {
 
     /** Runs {@code work} and records it. Hidden commands that only read, such as completion, are not recorded. */
     void around(ParsedLine line, Session session, Streams.Talk error, Work work) throws Exception {
-        boolean reads = line.command().effectOf().apply(line) == Effect.READS
-                || session.options().dryRun();
+        Effect effect = line.command().effectOf().apply(line);
+        boolean reads = effect == Effect.READS || session.options().dryRun();
         if (reads && line.command().hidden()) {
             work.run();
             return;
@@ -51,22 +51,29 @@ public final class AuditTrail {
         AuditEvent.Kind kind = reads ? AuditEvent.Kind.READ : AuditEvent.Kind.CHANGE;
         String cluster = reads ? session.shownName() : changedCluster(line, session);
         Instant start = auditor.clock().instant();
+        String shown = text.withoutValues(line.source());
+        if (!reads && effect == Effect.DESTROYS) {
+            recordChange(
+                    start, new Recorded(cluster, AuditEvent.of(AuditEvent.Kind.START, shown, List.of()), 0), error);
+        }
         int status = 1;
         try {
             work.run();
             status = 0;
-        } catch (OperatorException e) {
-            status = e.exitStatus();
-            throw e;
-        } catch (LeaveException e) {
-            status = e.status();
+        } catch (Exception e) {
+            status = statusOf(e);
             throw e;
         } finally {
-            record(
-                    start,
-                    new Recorded(cluster, AuditEvent.of(kind, text.withoutValues(line.source()), List.of()), status),
-                    error);
+            record(start, new Recorded(cluster, AuditEvent.of(kind, shown, List.of()), status), error);
         }
+    }
+
+    private static int statusOf(Exception thrown) {
+        return switch (thrown) {
+            case LeaveException leave -> leave.status();
+            case BrokenPipeException _ -> BrokenPipeException.STATUS;
+            default -> new FailureReporter().explain(thrown).exitStatus();
+        };
     }
 
     private synchronized void record(Instant start, Recorded line, Streams.Talk error) {
@@ -81,7 +88,7 @@ public final class AuditTrail {
         lastTime = start;
     }
 
-    private void recordChange(Instant start, Recorded line, Streams.Talk error) {
+    private synchronized void recordChange(Instant start, Recorded line, Streams.Talk error) {
         try {
             auditor.record(start, line.cluster(), line.event(), line.status());
         } catch (IOException e) {

@@ -227,7 +227,8 @@ class LineExecutorTest {
 
         shell.run("ruin", streams);
 
-        assertThat(shell.auditLines().getFirst()).contains("\"line\":\"ruin\",\"status\":1");
+        assertThat(shell.auditLines().getFirst()).contains("\"kind\":\"start\",\"line\":\"ruin\"");
+        assertThat(shell.auditLines().getLast()).contains("\"line\":\"ruin\",\"status\":1");
     }
 
     @Test
