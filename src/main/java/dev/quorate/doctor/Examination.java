@@ -50,7 +50,7 @@ record Examination(
                 .filter(member -> member.status().isPresent())
                 .flatMap(member -> member.endpoint().stream())
                 .toList();
-        Answers answers = new Answers(answering, timeouts.dial());
+        Answers answers = new Answers(answering, timeouts.dial().plus(timeouts.command()));
         long start = System.nanoTime();
         Map<Endpoint, Metrics> before = answers.of(endpoint -> Metrics.parse(client.metrics(endpoint)));
         Map<Endpoint, MemberList> lists =

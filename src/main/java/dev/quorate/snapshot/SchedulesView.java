@@ -23,7 +23,7 @@ record SchedulesView(List<HostReply<Optional<ScheduleStatus>>> hosts) implements
                 .collect(Collectors.joining("\n"));
         if (!problems.isEmpty()) {
             throw OperatorException.of(
-                    ExitCode.ERROR, problems, "fix the cause, then run snapshot schedule again to test it");
+                    ExitCode.ERROR, problems, "fix the cause, then run snapshot schedule again with the same flags");
         }
         if (hosts.stream().allMatch(host -> status(host).isEmpty())) {
             throw OperatorException.of(ExitCode.ERROR, "no host saves snapshots", "snapshot schedule --every 1h");

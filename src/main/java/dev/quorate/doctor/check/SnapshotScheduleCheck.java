@@ -16,6 +16,6 @@ final class SnapshotScheduleCheck implements DoctorCheck {
                         .ifPresent(problem -> findings.warning(
                                 member,
                                 "snapshot schedule: " + problem,
-                                "fix the cause, then run snapshot schedule again")));
+                                "fix the cause, then run snapshot schedule again with the same flags")));
     }
 }

@@ -73,6 +73,7 @@ done
 
 step="upload to $upload"
 if [ -n "$upload" ]; then
+    command -v rclone >/dev/null || fail "rclone is not installed on the host"
     rclone copy --no-traverse -- "./$name" "$upload"
     rclone copy --no-traverse -- "./$name.json" "$upload"
 fi
