@@ -69,7 +69,7 @@ public final class AuthCommands implements CommandGroup {
         Access access = access();
         if (!RootUser.exists(access)) {
             access.enable(); // etcd refuses, and says why
-        } else if (line.interactive() || line.get(VERIFY_LOGIN)) {
+        } else if ((line.interactive() || line.get(VERIFY_LOGIN)) && !line.dryRun()) {
             guard.enableOnTrial(line, line.get(CONFIRM_WITHIN));
         } else {
             RootUser.giveRole(access);

@@ -1,6 +1,7 @@
 package dev.quorate.access;
 
 import dev.quorate.command.Invocation;
+import dev.quorate.concurrent.Rollback;
 import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.etcd.EtcdSettings.Credentials;
@@ -33,7 +34,7 @@ record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory c
         RootUser.giveRole(connections.client().access());
         trial.enable(login);
         if (line.interactive()) {
-            keepIfConfirmed(line, limit, () -> trial.disable(login));
+            keepIfConfirmed(line, limit, trial.rollback(login));
         }
     }
 
@@ -47,23 +48,23 @@ record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory c
         return password.isEmpty() ? session : session.withCredentials(new Credentials(RootUser.NAME, password));
     }
 
-    private void keepIfConfirmed(Invocation line, Duration limit, Runnable disable) throws InterruptedException {
-        boolean confirmed = false;
-        try {
+    private void keepIfConfirmed(Invocation line, Duration limit, Rollback rollback) throws InterruptedException {
+        boolean confirmed;
+        try (rollback) {
             line.note("authentication is enabled and the login works; check your clients now");
             confirmed = new Confirmation(line)
                     .within(
                             limit,
                             "Keep it? Without a yes it is disabled in " + DurationText.text(limit) + ". (yes/no) ");
-        } finally {
-            if (!confirmed) {
-                disable.run();
-                line.note("authentication is disabled again");
+            if (confirmed) {
+                rollback.cancel();
             }
         }
         if (!confirmed) {
             throw OperatorException.of(
-                    ExitCode.INTERRUPTED, "not confirmed", "for more time: auth enable --confirm-within 10m");
+                    ExitCode.INTERRUPTED,
+                    "not confirmed: authentication is disabled again",
+                    "for more time: auth enable --confirm-within 10m");
         }
         if (sessions.current().login().isEmpty()) {
             line.note("log in to continue: set user root");

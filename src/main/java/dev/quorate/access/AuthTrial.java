@@ -1,5 +1,6 @@
 package dev.quorate.access;
 
+import dev.quorate.concurrent.Rollback;
 import dev.quorate.etcd.Access;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.EtcdClientFactory;
@@ -46,14 +47,16 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
             deleteUser(access);
             access.addUser(USER, temporary.password());
         });
+        Rollback rollback = rollback(settings.withCredentials(temporary));
         try {
             as(settings, access -> {
                 access.grantRole(USER, RootUser.NAME);
                 access.enable();
             });
             as(login, access -> access.deleteUser(USER)); // only the role root may do this
+            rollback.cancel();
         } catch (OperatorException e) {
-            disable(settings.withCredentials(temporary));
+
             throw new OperatorException(
                     new Failure(
                             "authentication stays disabled, because the trial login failed: "
@@ -61,12 +64,17 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
                             "set a password with 'user passwd root', and log in with it",
                             e.failure().exitCode()),
                     e);
+        } finally {
+            rollback.close(); // its failure matters more than that of the login
         }
     }
 
-    /** Disables authentication again, also after Ctrl-C. */
-    void disable(EtcdSettings login) {
-        boolean interrupted = Thread.interrupted();
+    /** Disables authentication with {@code login}, unless it is cancelled. */
+    Rollback rollback(EtcdSettings login) {
+        return new Rollback(() -> disable(login));
+    }
+
+    private void disable(EtcdSettings login) {
         try {
             as(login, Access::disable);
             as(settings, AuthTrial::deleteUser);
@@ -78,10 +86,6 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
                             "run 'auth disable --user root'; if root cannot log in, run 'recover'",
                             e.failure().exitCode()),
                     e);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 
