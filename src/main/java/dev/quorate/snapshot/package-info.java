@@ -14,7 +14,11 @@
  * {@code etcdctl} before 3.5: the files of a restored member (write-ahead log, membership, raft state) differ between etcd
  * versions.
  *
- * <p>The package may use {@code provision}, {@code remote}, {@code session}, {@code etcd}, {@code command}, {@code output},
+ * <p>A {@code SnapshotStorage} is a directory of snapshots here, on a host or in a bucket. Buckets are left to rclone: the
+ * timers of {@code provision.schedule} need such a program anyway, and a client library for S3 would add many megabytes.
+ *
+ * <p>The package may use {@code operation}, {@code health}, {@code passphrase}, {@code spec}, {@code x509},
+ * {@code provision}, {@code remote}, {@code session}, {@code etcd}, {@code command}, {@code output},
  * {@code undo}, {@code guard}, {@code files} and {@code failure}.
  */
 @NullMarked
