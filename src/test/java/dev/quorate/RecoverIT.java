@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -63,6 +64,14 @@ class RecoverIT {
     }
 
     @Test
+    @Order(1)
+    void doesNotJudgeTheClusterInUseByOtherEndpoints() {
+        assertThat(run("recover --endpoints https://127.0.0.1:1").output())
+                .contains("127.0.0.1:1: unknown", "do: recover --hosts 127.0.0.1")
+                .doesNotContain("etcd1");
+    }
+
+    @Test
     @Order(2)
     void rebuildsAMemberThatServesWrongDataButNoOther() throws Exception {
         cluster.host("etcd2").services().stop("etcd");
@@ -82,6 +91,7 @@ class RecoverIT {
 
     @Test
     @Order(3)
+    @Tag("long")
     void replacesACaWhoseKeyIsLostOnlyIfToldTo() throws Exception {
         PkiStore past = cluster.known().pki(Clock.offset(Clock.systemUTC(), Duration.ofDays(-4000)));
         expireAll(past);

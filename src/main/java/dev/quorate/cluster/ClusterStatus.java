@@ -43,7 +43,7 @@ public final class ClusterStatus {
         this.clock = clock;
     }
 
-    /** Uses the session as later lines will see it, not the one that this line began with. */
+    /** Uses the session as later lines will see it, unless only this line has a login for the same cluster. */
     StatusReport lookFromNowOn() throws Exception {
         boolean ownLogin = sessions.current().login().isPresent()
                 && sessions.standing().login().isEmpty();

@@ -14,6 +14,7 @@ import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -64,10 +65,6 @@ final class AssessedClusters {
                 Optional.of(unknown));
     }
 
-    private UnknownCluster atEndpoints(Invocation line) {
-        return unknown(line).at(sessions.current().etcd().endpoints());
-    }
-
     /** It gets the name of its context, or else one that nothing has yet. */
     private UnknownCluster unknown(Invocation line) {
         Session session = sessions.current();
@@ -75,7 +72,11 @@ final class AssessedClusters {
                 .filter(context -> !choice.files().has(context)
                         && line.get(UnknownCluster.HOSTS).isEmpty())
                 .orElseGet(this::freeName);
-        return UnknownCluster.of(line, name, session.etcd().tls());
+        return UnknownCluster.of(
+                line,
+                name,
+                session.etcd(),
+                session.etcd().endpoints().equals(sessions.standing().etcd().endpoints()));
     }
 
     private String freeName() {
@@ -93,10 +94,12 @@ final class AssessedClusters {
      */
     private <T> T connected(Invocation line, Work<T> work) throws InterruptedException {
         Optional<KnownCluster> known = known(line);
-        Optional<UnknownCluster> unknown = known.isPresent() ? Optional.empty() : Optional.of(atEndpoints(line));
+        Optional<UnknownCluster> unknown = known.isPresent() ? Optional.empty() : Optional.of(unknown(line));
         Optional<KnownCluster> other = known.filter(cluster -> !isInUse(cluster));
         String name = other.map(cluster -> cluster.spec().name())
-                .orElse(sessions.current().shownName());
+                .orElseGet(() -> known.isEmpty() && hasOtherEndpoints()
+                        ? sessions.current().etcd().endpoints().getFirst().authority()
+                        : sessions.current().shownName());
         String scope = known.map(this::scope).orElse("");
         EtcdSettings settings;
         EtcdClient client;
@@ -129,7 +132,10 @@ final class AssessedClusters {
     private Optional<KnownCluster> known(Invocation line) {
         boolean named = line.get(ClusterChoice.NAME).isPresent()
                 || line.get(ClusterChoice.FILE).isPresent();
-        if (!named && (isWithoutFile(sessions.current()) || choice.fileInUse().isEmpty())) {
+        if (!named
+                && (isWithoutFile(sessions.current())
+                        || hasOtherEndpoints()
+                        || choice.fileInUse().isEmpty())) {
             return Optional.empty();
         }
         return Optional.of(choice.cluster(line));
@@ -140,6 +146,16 @@ final class AssessedClusters {
         return session.cluster()
                 .map(name -> !choice.files().has(name))
                 .orElseGet(() -> !session.etcd().endpoints().equals(NONE));
+    }
+
+    /** Whether {@code --endpoints} leads away from the cluster in use, whose hosts must then not be judged by the answers. */
+    private boolean hasOtherEndpoints() {
+        return sessions.current().cluster().equals(sessions.standing().cluster())
+                && Collections.disjoint(addresses(sessions.current()), addresses(sessions.standing()));
+    }
+
+    private static List<String> addresses(Session session) {
+        return session.etcd().endpoints().stream().map(Endpoint::authority).toList();
     }
 
     private boolean isInUse(KnownCluster cluster) {

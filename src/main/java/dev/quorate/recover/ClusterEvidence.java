@@ -54,7 +54,7 @@ record ClusterEvidence(
 
     /** What commands without an argument for the cluster need to mean this one, with a space before it; see {@code scope}. */
     String context() {
-        return scope.isEmpty() ? "" : " --context " + cluster;
+        return unknown.map(UnknownCluster::connection).orElse(scope.isEmpty() ? "" : " --context " + cluster);
     }
 
     /** From the members that answer, else from their data; empty if it is not clear which data belongs to the cluster. */

@@ -257,7 +257,8 @@ final class EvidenceCollector {
                     .forEach((name, answer) ->
                             answer.value().flatMap(status -> status).ifPresent(status -> statuses.put(name, status)));
         }
-        return new Endpoints(StatusOverSsh.together(layouts, statuses), List.of(), ServingEvidence.NONE);
+        return new Endpoints(
+                StatusOverSsh.together(layouts, statuses), StatusOverSsh.each(layouts, statuses), ServingEvidence.NONE);
     }
 
     private Endpoints endpoints(AssessedCluster assessed) throws InterruptedException {

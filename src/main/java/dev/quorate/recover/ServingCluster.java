@@ -44,7 +44,7 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
         if (!hashes.differ() && !raised(Alarm.Type.CORRUPT)) {
             return Optional.empty();
         }
-        List<Advice> advice = (hashes.differ() ? outvoted(hashes) : alarmed())
+        List<Advice> advice = (hashes.differ() ? outvoted(hashes) : alarmed(hashes))
                 .stream().map(members::rebuild).toList();
         return found(
                 ClusterCondition.CORRUPT,
@@ -60,8 +60,15 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
                 .toList();
     }
 
-    private List<String> alarmed() {
+    /** Only those that are down, or that cannot be compared with a majority that agrees. */
+    private List<String> alarmed(MemberHashes hashes) {
+        boolean majority = hashes.hashes().size() >= state.votes().needed();
         return state.members().stream()
+                .filter(member -> !member.healthy()
+                        || (majority
+                                && member.endpoint()
+                                        .filter(hashes.hashes()::containsKey)
+                                        .isEmpty()))
                 .filter(member -> state.alarmsOf(member).stream().anyMatch(alarm -> alarm.type() == Alarm.Type.CORRUPT))
                 .map(MemberState::name)
                 .toList();
@@ -73,7 +80,7 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
                         "alarm disarm" + evidence.context(),
                         "all members have the same data now; " + Advice.NOTHING_LOST)
                 : new Advice(
-                        "endpoint hashkv --cluster" + evidence.context(),
+                        "endpoint hashkv --cluster --command-timeout 2m" + evidence.context(),
                         "it is not known which member is wrong: rebuild one that differs from the majority with recover member; if there is no majority, restore a snapshot");
     }
 

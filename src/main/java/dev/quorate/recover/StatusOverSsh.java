@@ -14,12 +14,14 @@ import dev.quorate.remote.ShellScript;
 import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.spec.MemberUrls;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -55,7 +57,7 @@ final class StatusOverSsh {
     }
 
     /** @param text as {@code endpoint status -w fields} prints it */
-    static Optional<EndpointStatus> parse(String text) {
+    private static Optional<EndpointStatus> parse(String text) {
         Map<String, String> fields = new HashMap<>();
         FIELD.matcher(text).results().forEach(field -> fields.put(field.group(1), field.group(2)));
         Function<String, Long> number = name -> Long.parseUnsignedLong(fields.getOrDefault(name, ""));
@@ -98,6 +100,23 @@ final class StatusOverSsh {
                                 .map(layout -> state(layout, id, statuses))
                                 .toList(),
                         Optional.empty()));
+    }
+
+    /** What each member that has answered says by itself. Of its member list, only the leader is known. */
+    static List<EndpointEvidence> each(List<NodeLayout> members, Map<String, EndpointStatus> statuses) {
+        List<EndpointEvidence> each = new ArrayList<>();
+        for (NodeLayout layout : members) {
+            String name = layout.member().name();
+            Optional<EndpointEvidence.Identity> identity = Optional.ofNullable(statuses.get(name))
+                    .map(status -> new EndpointEvidence.Identity(
+                            status.header().clusterId(),
+                            name,
+                            Set.of(status.leader()),
+                            status.leader(),
+                            status.header().revision()));
+            each.add(new EndpointEvidence(endpoint(layout), identity, List.of()));
+        }
+        return each;
     }
 
     private static MemberState state(NodeLayout layout, long clusterId, Map<String, EndpointStatus> statuses) {

@@ -18,15 +18,17 @@ import dev.quorate.spec.file.ClusterDocument;
 import dev.quorate.spec.file.SpecWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A cluster without a cluster file, known only by its endpoints or by its hosts.
  *
  * @param name that its file would get
- * @param hosts for SSH; empty if only endpoints are known
+ * @param hosts for SSH: those that the operator has named, else those of the endpoints
  * @param flags what else is needed to adopt it, each with a space before it
+ * @param connection the flags that other commands need to connect to it; empty if the session has them
  */
-record UnknownCluster(String name, List<String> hosts, String flags) {
+record UnknownCluster(String name, List<String> hosts, String flags, String connection) {
     static final Flag<List<String>> HOSTS = Flag.list(
             "hosts", ValueTypes.TEXT.named("address"), "hosts of a cluster that has no cluster file; one is enough");
     static final Flag<Optional<String>> SSH_USER =
@@ -34,29 +36,27 @@ record UnknownCluster(String name, List<String> hosts, String flags) {
     static final Flag<Optional<String>> UNIT = Flag.optional(
             "unit", ValueTypes.TEXT.named("unit"), "with --hosts: the unit that starts etcd, if it is not found");
 
-    /** @param tls how the operator connects to it */
-    static UnknownCluster of(Values line, String name, EtcdSettings.Tls tls) {
+    /**
+     * @param settings how the operator connects to it
+     * @param standing whether later lines connect in the same way
+     */
+    static UnknownCluster of(Values line, String name, EtcdSettings settings, boolean standing) {
+        EtcdSettings.Tls tls = settings.tls();
+        String files = flag("cacert", tls.caCertificate()) + flag("cert", tls.certificate()) + flag("key", tls.key());
+        String endpoints = settings.endpoints().stream().map(Endpoint::text).collect(Collectors.joining(","));
+        List<String> hosts = line.get(HOSTS).isEmpty()
+                ? settings.endpoints().stream().map(Endpoint::host).distinct().toList()
+                : line.get(HOSTS);
         return new UnknownCluster(
                 name,
-                line.get(HOSTS),
-                flag("ssh-user", line.get(SSH_USER))
-                        + flag("unit", line.get(UNIT))
-                        + flag("cacert", tls.caCertificate())
-                        + flag("cert", tls.certificate())
-                        + flag("key", tls.key()));
+                hosts,
+                flag("ssh-user", line.get(SSH_USER)) + flag("unit", line.get(UNIT)) + files,
+                standing ? "" : flag("endpoints", Optional.of(endpoints)) + files);
     }
 
     private static String flag(String name, Optional<?> value) {
         return value.map(given -> " --" + name + " " + Quoting.of(given.toString()))
                 .orElse("");
-    }
-
-    /** With the hosts of {@code endpoints}, unless the operator has named hosts. */
-    UnknownCluster at(List<Endpoint> endpoints) {
-        return hosts.isEmpty()
-                ? new UnknownCluster(
-                        name, endpoints.stream().map(Endpoint::host).distinct().toList(), flags)
-                : this;
     }
 
     /** Reads what its cluster file would say from its hosts. Nothing is written. */

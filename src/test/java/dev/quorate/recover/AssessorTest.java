@@ -50,18 +50,19 @@ class AssessorTest {
                 new BrokenCluster()
                         .serving("memberID:2 alarm:CORRUPT ")
                         .serving()
-                        .serving(),
+                        .serving()
+                        .measured(Map.of("etcd1", 7, "etcd3", 7), Map.of()),
                 ClusterCondition.CORRUPT,
                 "recover member etcd2 prod");
     }
 
     @Test
     void comparesTheMembersIfTheCorruptOneIsNotKnown() {
-        for (String alarm : List.of("alarm:CORRUPT ", "memberID:77 alarm:CORRUPT ")) {
+        for (String alarm : List.of("alarm:CORRUPT ", "memberID:2 alarm:CORRUPT ", "memberID:77 alarm:CORRUPT ")) {
             expect(
                     new BrokenCluster().serving(alarm).serving().serving(),
                     ClusterCondition.CORRUPT,
-                    "endpoint hashkv --cluster --context prod");
+                    "endpoint hashkv --cluster --command-timeout 2m --context prod");
         }
     }
 
@@ -308,7 +309,7 @@ class AssessorTest {
         expect(
                 three().measured(Map.of("etcd1", 7, "etcd2", 8, "etcd3", 9), Map.of()),
                 ClusterCondition.CORRUPT,
-                "endpoint hashkv --cluster --context prod");
+                "endpoint hashkv --cluster --command-timeout 2m --context prod");
     }
 
     @Test

@@ -87,7 +87,7 @@ class EvidenceCollectorIT {
                             Optional.of(client),
                             Optional.empty(),
                             etcd.settings(),
-                            Optional.of(new UnknownCluster("lab", List.of("localhost"), "")))));
+                            Optional.of(new UnknownCluster("lab", List.of("localhost"), "", "")))));
 
             assertThat(assessment.condition()).isEqualTo(ClusterCondition.CERTIFICATES_EXPIRED);
         }

@@ -63,10 +63,9 @@ record CheckInPlace(String cluster, Node member, List<Node> nodes, int voters) i
                     best.described() + ", which is more than " + member.name() + " has",
                     "use --in-place " + best.node().name());
         }
-        boolean forcedBefore = own.get().data().voters() == 1;
-        return left.refusal(cluster)
-                .filter(_ -> !forcedBefore)
-                .orElseGet(() -> StepState.done(own.get().described(), left.losses()));
+        // A member that was forced before knows only itself, but the others may still have their quorum.
+        Survivors all = left.voters() == 1 ? new Survivors(left.found(), left.damaged(), voters) : left;
+        return all.refusal(cluster).orElseGet(() -> StepState.done(own.get().described(), left.losses()));
     }
 
     @Override

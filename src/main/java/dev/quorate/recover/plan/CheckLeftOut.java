@@ -6,6 +6,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberState;
+import dev.quorate.health.ProbeResult;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
@@ -48,10 +49,16 @@ record CheckLeftOut(RunningCluster others, Set<String> names) implements Step {
                         "recover the cluster with them, or stop them first");
     }
 
-    /** The names of the members if they are enough for a quorum. Members that cannot be asked count as gone. */
+    /** The names of the members if they are enough for a quorum. Those that refuse the login may be; silent ones count as gone. */
     private List<String> serving() throws InterruptedException {
         try (EtcdClient client = others.connect()) {
-            return ClusterProbe.look(client, LIMIT) instanceof ClusterState state ? serving(state) : List.of();
+            ProbeResult found = ClusterProbe.look(client, LIMIT);
+            if (found.refusal()
+                    .filter(failure -> failure.refusal().isAboutLogin())
+                    .isPresent()) {
+                return names.stream().sorted().toList();
+            }
+            return found instanceof ClusterState state ? serving(state) : List.of();
         } catch (OperatorException e) {
             if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
                 throw e;

@@ -82,7 +82,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                 .map(outcome -> outcome.before() instanceof StepState.Done done ? done.found() : "")
                 .collect(Collectors.joining());
         return new Risk.Loss(
-                "%s becomes the only member: %s. Later writes, which only the lost members had, are lost"
+                "%s becomes the only member: %s. Later writes, which only the lost members had, are lost. Then the others join it, and their old data is moved aside"
                         .formatted(survivor.name(), kept),
                 cluster.spec().name());
     }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /**
  * Lets the operator log in again after the password of root was lost. It needs no host and restarts nothing.
  *
- * @param password returns the new one, the same each time
+ * @param password asks for the new one
  */
 record RecoverAuthentication(Supplier<String> password, PassphraseSource passphrases) implements ClusterOperation {
     @Override

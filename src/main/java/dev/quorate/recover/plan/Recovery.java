@@ -1,6 +1,7 @@
 package dev.quorate.recover.plan;
 
 import dev.quorate.command.Invocation;
+import dev.quorate.etcd.Endpoint;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
@@ -12,6 +13,7 @@ import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.node.HostNeeds.Room;
 import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.provision.step.host.CheckHost;
 import dev.quorate.snapshot.VerifiedSnapshot;
 import dev.quorate.spec.ClusterSpec;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What all recoveries have in common: which members take part, how they are told apart, and how long they take. */
 final class Recovery {
@@ -40,7 +43,6 @@ final class Recovery {
     private final Clock clock;
     private Instant begun = Instant.EPOCH;
     private boolean servedBefore;
-    private boolean resumed;
 
     /**
      * @param bump amount to add to the newest revision
@@ -85,7 +87,7 @@ final class Recovery {
     RecoveryRecord record(OperationContext context, String subject) {
         RecoveryRecord record = RecoveryRecord.of(context.home(), fresh(context.spec(), subject, context.timestamp()));
         servedBefore = record.verified();
-        resumed = continues(context.cluster(), subject);
+
         return record;
     }
 
@@ -107,14 +109,33 @@ final class Recovery {
         return new MemberUrls(spec.withMembers(members(spec))).initialCluster() + " +" + bump;
     }
 
-    /** Checks, before a recovery begins, that members do not still serve on hosts that it leaves out. */
+    /** Checks that members do not still serve on hosts that it leaves out. */
     Stage checkLeftOut(OperationContext context) {
         List<NodeLayout> leftOut = context.all().stream()
                 .filter(layout -> without.contains(layout.member().name()) || hasOtherHost(layout))
                 .toList();
         Set<String> names =
                 leftOut.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
-        return Stage.of(new CheckLeftOut(context.etcd(leftOut), names)).onlyIf(!leftOut.isEmpty() && !resumed);
+        return Stage.of(new CheckLeftOut(atOldHosts(context, leftOut), names)).onlyIf(!leftOut.isEmpty());
+    }
+
+    /** Not at the new hosts, where the members of an interrupted recovery may serve. */
+    private static RunningCluster atOldHosts(OperationContext context, List<NodeLayout> members) {
+        List<Endpoint> endpoints = members.stream()
+                .flatMap(member -> hasOtherHost(member)
+                        ? member.move().orElseThrow().formerClientUrls().stream()
+                                .map(Endpoint::new)
+                        : context.settings(List.of(member)).endpoints().stream()
+                                .filter(endpoint -> isOf(member.member(), endpoint)))
+                .toList();
+        RunningCluster all = context.etcd(members);
+        return new RunningCluster(all.name(), all.clients(), all.settings().withEndpoints(endpoints), all.patience());
+    }
+
+    /** The saved connection to an adopted cluster has the endpoints of all members. */
+    private static boolean isOf(NodeSpec member, Endpoint endpoint) {
+        return Stream.of(List.of(member.address(), member.dnsName()), member.names(), member.publicNames())
+                .anyMatch(names -> names.contains(endpoint.host()));
     }
 
     private static boolean hasOtherHost(NodeLayout member) {

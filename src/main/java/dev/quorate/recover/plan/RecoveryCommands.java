@@ -8,7 +8,6 @@ import dev.quorate.command.Effect;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
-import dev.quorate.concurrent.Lazy;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterOperation;
@@ -25,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** {@code recover restore}, {@code recover force-new-cluster} and {@code recover auth}. */
 final class RecoveryCommands implements CommandGroup {
@@ -125,7 +125,7 @@ final class RecoveryCommands implements CommandGroup {
     }
 
     private void setPassword(Invocation line) throws Exception {
-        Lazy<String> password = new Lazy<>(() -> shared.passphrases().newPassword(line, RootCertificate.USER));
+        Supplier<String> password = () -> shared.passphrases().newPassword(line, RootCertificate.USER);
         shared.operations()
                 .run(
                         line,
@@ -153,15 +153,15 @@ final class RecoveryCommands implements CommandGroup {
 
     private void forceInPlace(Invocation line, KnownCluster cluster, NodeSpec survivor) throws Exception {
         Recovery recovery = recovery(line, cluster);
-        var rejoin = new RejoinMembers(survivor, recovery);
-        if (!rejoin.isDue(cluster, shared.clock().instant())) {
+        boolean resumed = RejoinMembers.isDue(cluster, survivor, recovery);
+        if (!resumed) {
             shared.operations().run(line, cluster, new ForceInPlace(cluster, survivor, recovery));
             if (line.dryRun()) {
                 line.note("then the other members join as learners");
                 return;
             }
         }
-        run(line, cluster, rejoin);
+        run(line, cluster, new RejoinMembers(survivor, recovery, resumed || line.assumeYes()));
     }
 
     /** Afterwards the saved connection follows members that have new addresses. */

@@ -5,6 +5,7 @@ import dev.quorate.guard.Risk;
 import dev.quorate.operation.ClusterHome;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.ClusterUp;
+import dev.quorate.operation.JoinedMembers;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.plan.PlanReport;
@@ -14,16 +15,17 @@ import dev.quorate.provision.step.host.KeepRecord;
 import dev.quorate.provision.step.member.StartMember;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.NodeSpec;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Starts the member that {@link ForceInPlace} has made the only one, and adds the others again as learners. */
-record RejoinMembers(NodeSpec survivor, Recovery recovery) implements ClusterOperation {
-    /** After this time, the same command is about a new loss of the quorum. */
-    private static final Duration VALID = Duration.ofHours(1);
+/**
+ * Starts the member that {@link ForceInPlace} has made the only one, and adds the others again as learners.
+ *
+ * @param asks false if the operator has just agreed to the whole recovery
+ */
+record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) implements ClusterOperation {
 
     private static Path journal(ClusterHome home, NodeSpec survivor) {
         return RecoveryRecord.file(home).resolveSibling("rejoining-" + survivor.name());
@@ -39,10 +41,10 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery) implements ClusterOpe
     }
 
     /** Whether an interrupted recovery has come as far as this operation. */
-    boolean isDue(KnownCluster cluster, Instant now) {
-        return Instant.ofEpochMilli(journal(cluster.home(), survivor).toFile().lastModified())
-                .plus(VALID)
-                .isAfter(now);
+    static boolean isDue(KnownCluster cluster, NodeSpec survivor, Recovery recovery) {
+        JoinedMembers joined = JoinedMembers.of(cluster.home());
+        return Files.exists(journal(cluster.home(), survivor))
+                && recovery.members(cluster.spec()).stream().anyMatch(member -> !joined.has(member.name()));
     }
 
     @Override

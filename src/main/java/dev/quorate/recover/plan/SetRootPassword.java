@@ -68,9 +68,9 @@ final class SetRootPassword implements Step {
 
     @Override
     public void apply() {
-        root.use(client -> client.access().changePassword(RootCertificate.USER, password.get()));
-        if (refuses(cluster.settings()
-                .withCredentials(new EtcdSettings.Credentials(RootCertificate.USER, password.get())))) {
+        String chosen = password.get(); // first: the key of root must not be on disk while the operator types
+        root.use(client -> client.access().changePassword(RootCertificate.USER, chosen));
+        if (refuses(cluster.settings().withCredentials(new EtcdSettings.Credentials(RootCertificate.USER, chosen)))) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "root cannot log in with a password, probably because it was added with --no-password",
