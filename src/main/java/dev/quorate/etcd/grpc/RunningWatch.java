@@ -183,13 +183,15 @@ final class RunningWatch implements Watches.Watch {
 
     /**
      * Throws unless {@code failure} is temporary: a broken connection, a lost leader, an expired token, or an answer
-     * that was too large, which is requested again in fragments.
+     * that was too large, which is requested again in fragments. A member that shuts down may end the stream without a
+     * status, which gRPC reports as INTERNAL.
      */
     private void endForGood(CallFailedException failure) {
         boolean tooLarge = WatchStream.answerWasTooLarge(failure);
         fragments |= tooLarge;
         boolean passes = tooLarge
                 || failure.status().getCode() == Status.Code.UNAVAILABLE
+                || failure.status().getCode() == Status.Code.INTERNAL
                 || failure.unanswered()
                 || calls.authentication().renewable(failure);
         if (!passes && !isClosed()) {
