@@ -47,7 +47,8 @@ public record Secrecy(String name, Rule rule) {
     public static final Secrecy PROGRAM = new Secrecy("program", NONE.rule());
 
     /** The text of a command for the system's shell. */
-    public static final Secrecy SHELL = new Secrecy("shell", (word, line) -> UndeclaredWords.ofShell(word));
+    public static final Secrecy SHELL = new Secrecy(
+            "shell", (word, line) -> UndeclaredWords.withoutValuesOfClients(UndeclaredWords.ofShell(word), line));
 
     private static final Line ALONE = new Line() {
         @Override

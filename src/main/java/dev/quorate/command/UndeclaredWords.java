@@ -23,7 +23,19 @@ public final class UndeclaredWords {
     private static final Pattern SHELL_WORD =
             Pattern.compile("(?:\\\\.|'[^']*+'?+|\"(?:\\\\.|[^\"\\\\])*+\"?+|[^\\s'\"\\\\]++|\\\\$)++", Pattern.DOTALL);
 
+    /** The arguments of etcdctl or quorate within a shell command. */
+    private static final Pattern CLIENT =
+            Pattern.compile("(?<=\\b(?:etcdctl|quorate) )(?:\\\\.|'[^']*+'|\"[^\"]*+\"|[^;|&<>()\\n'\"\\\\]++)++");
+
     private UndeclaredWords() {}
+
+    /** {@code text} of a shell command, in which lines of etcdctl and quorate are shown as if they were typed here. */
+    static String withoutValuesOfClients(String text, Secrecy.Line line) {
+        return CLIENT.matcher(text).replaceAll(found -> {
+            String words = found.group().stripTrailing();
+            return Matcher.quoteReplacement(line.lines(words) + found.group().substring(words.length()));
+        });
+    }
 
     /** The words of a program's command line, with {@code ***} in place of secrets. */
     public static List<String> shown(List<String> words) {

@@ -40,12 +40,12 @@ public final class SafeText {
         return String.join(" ", words);
     }
 
-    private static String behind(LinePart part) {
+    private String behind(LinePart part) {
         List<String> words = new ArrayList<>();
         words.add(part.operator().text());
         for (Word word : part.words()) {
             boolean shell = part.kind() == LinePart.Kind.SHELL;
-            words.add(shell ? Secrecy.SHELL.shown(word.text()) : Quoting.of(word.text()));
+            words.add(shell ? new SecretWords(catalog, SecretRule.USUAL, true).ofShell(word) : Quoting.of(word.text()));
         }
         return String.join(" ", words);
     }
@@ -63,6 +63,9 @@ public final class SafeText {
         return below
                 || lines.stream()
                         .flatMap(line -> Stream.concat(line.words().stream(), line.shellCommands().stream()))
-                        .anyMatch(word -> !word.quoted() && (word.text() + " ").contains(Secrecy.HIDDEN + " "));
+                        .anyMatch(word -> !word.quoted()
+                                && (word.text() + " ")
+                                        .replaceAll("['\";|&)]", " ")
+                                        .contains(Secrecy.HIDDEN + " "));
     }
 }

@@ -60,7 +60,7 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
             shown.putAll(of(line));
             for (Word command : line.shellCommands()) {
                 words.add(command);
-                shown.put(command, Secrecy.SHELL.shown(command.text()));
+                shown.put(command, ofShell(command));
             }
         }
         StringBuilder safe = new StringBuilder(text);
@@ -71,6 +71,10 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
             }
         }
         return safe.toString();
+    }
+
+    String ofShell(Word command) {
+        return Secrecy.SHELL.shown(command.text(), new Place("", this));
     }
 
     /** The text to show for each word of {@code line}, except for the command words of an old spelling. */

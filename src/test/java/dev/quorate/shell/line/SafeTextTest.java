@@ -211,4 +211,17 @@ class SafeTextTest {
 
         assertThat(text.of(typed, SecretRule.USUAL)).isEqualTo(typed);
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "!etcdctl put /app/token hunter2",
+                "!/opt/etcdctl user add ann:hunter2 && ls",
+                "!ssh h 'etcdctl put /secret hunter2'",
+                "get a | quorate put /token 'x; hunter2' >out"
+            })
+    void hidesTheSecretsOfEtcdctlWithinAShellCommand(String line) {
+        assertThat(text.of(line, SecretRule.USUAL)).doesNotContain("hunter2").matches(SafeText::lacksSecret);
+        assertThat(text.withoutValues(Lexer.lex(line).lines().getFirst())).doesNotContain("hunter2");
+    }
 }
