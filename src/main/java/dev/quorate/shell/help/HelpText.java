@@ -135,7 +135,11 @@ final class HelpText {
         lines.add(command.summary() + ".");
         if (!command.details().isBlank()) {
             lines.add("");
-            command.details().stripTrailing().lines().dropWhile(String::isBlank).forEach(this::paragraph);
+            paragraphs(command.details()
+                    .stripTrailing()
+                    .lines()
+                    .dropWhile(String::isBlank)
+                    .toList());
         }
         if (!command.aliases().isEmpty()) {
             lines.add("");
@@ -188,6 +192,23 @@ final class HelpText {
             lines.add("");
         }
         lines.add(title + ":");
+    }
+
+    /** A line that has to be wrapped is joined with the rest of its paragraph, so that no short lines remain within it. */
+    private void paragraphs(List<String> details) {
+        List<String> joined = new ArrayList<>();
+        for (String line : details) {
+            boolean continues = !joined.isEmpty()
+                    && isProse(line)
+                    && isProse(joined.getLast())
+                    && joined.getLast().length() > width;
+            joined.add(continues ? joined.removeLast() + " " + line : line);
+        }
+        joined.forEach(this::paragraph);
+    }
+
+    private static boolean isProse(String line) {
+        return !line.isEmpty() && !line.startsWith(" ");
     }
 
     /** Adds a line of details. Indented lines, such as examples, are not wrapped. */

@@ -97,4 +97,14 @@ class HelpTextTest {
     private static CommandSpec command(String group, String words, String summary) {
         return CommandSpec.named(words, summary).group(group).runs(line -> {});
     }
+
+    @Test
+    void wrapsAParagraphAsAWholeAndKeepsTheIndentOfExamples() {
+        var deep = new CommandCatalog(List.of(CommandSpec.named("a b c", "Does")
+                .details("one two three four five\nsix seven\n  a b c")
+                .runs(_ -> {})));
+
+        assertThat(HelpText.of(deep.root().descendant("a b c").orElseThrow(), 20))
+                .containsSequence("one two three four", "five six seven", "  a b c");
+    }
 }
