@@ -6,6 +6,7 @@ import dev.quorate.etcd.Maintenance;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.job.ProgressMeter;
 import dev.quorate.output.ByteSize;
 import dev.quorate.session.Connections;
 import dev.quorate.session.EndpointSurvey;
@@ -62,10 +63,15 @@ final class RollingDefrag {
         List<Endpoint> order = new ArrayList<>(endpoints);
         order.sort(Comparator.comparing(leading::contains));
         List<Result> results = new ArrayList<>();
-        for (Endpoint endpoint : order) {
-            Failure failure = unreachable.get(endpoint);
-            results.add(
-                    failure == null ? defragment(endpoint) : new Result(endpoint, Optional.of(failure), Duration.ZERO));
+        try (ProgressMeter meter = ProgressMeter.start()) {
+            for (Endpoint endpoint : order) {
+                meter.report("defragment " + endpoint.authority(), results.size(), order.size());
+                Failure failure = unreachable.get(endpoint);
+                results.add(
+                        failure == null
+                                ? defragment(endpoint)
+                                : new Result(endpoint, Optional.of(failure), Duration.ZERO));
+            }
         }
         return Defragmented.inOrder(endpoints, results);
     }
