@@ -30,7 +30,7 @@ public final class Daemons {
     }
 
     /** A pool of at most {@code threads} threads. Further tasks wait until one is free. */
-    static ExecutorService atMost(int threads, String name) {
+    public static ExecutorService atMost(int threads, String name) {
         return Executors.newFixedThreadPool(
                 threads, Thread.ofPlatform().name(name + " ", 1).daemon().factory());
     }

@@ -1,8 +1,7 @@
 package dev.quorate.output;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** One line of a live view, made of parts that may stand out. */
 public record StyledLine(List<Part> parts) {
@@ -25,17 +24,19 @@ public record StyledLine(List<Part> parts) {
     }
 
     public static StyledLine of(String text, Emphasis emphasis) {
-        return EMPTY.and(text, emphasis);
+        return new StyledLine(List.of(new Part(text, emphasis)));
     }
 
     /** This line with {@code text} at its end. */
     public StyledLine and(String text, Emphasis emphasis) {
-        return and(new StyledLine(List.of(new Part(text, emphasis))));
+        return and(of(text, emphasis));
     }
 
     /** This line with {@code more} at its end. */
     public StyledLine and(StyledLine more) {
-        return new StyledLine(Stream.concat(parts.stream(), more.parts.stream()).toList());
+        List<Part> all = new ArrayList<>(parts);
+        all.addAll(more.parts);
+        return new StyledLine(all);
     }
 
     /** This line with all its parts marked. */
@@ -45,7 +46,9 @@ public record StyledLine(List<Part> parts) {
     }
 
     public String text() {
-        return parts.stream().map(Part::text).collect(Collectors.joining());
+        StringBuilder text = new StringBuilder();
+        parts.forEach(part -> text.append(part.text));
+        return text.toString();
     }
 
     /** The number of columns that it takes on a terminal. */

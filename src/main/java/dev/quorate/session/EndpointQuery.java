@@ -48,14 +48,21 @@ public final class EndpointQuery {
             throws InterruptedException {
         ExecutorService threads = Daemons.perTask("endpoint");
         try {
-            List<Callable<Reply<T>>> questions = endpoints.stream()
-                    .<Callable<Reply<T>>>map(endpoint -> () -> ask(endpoint, call))
-                    .toList();
-            List<Future<Reply<T>>> answers = threads.invokeAll(questions, deadline.toNanos(), TimeUnit.NANOSECONDS);
-            return inOrder(endpoints, deadline, answers);
+            return ask(threads, endpoints, deadline, call);
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** Like {@link #ask(List, Duration, Function)}, on {@code threads}, for a caller that asks often. */
+    public static <T> List<Reply<T>> ask(
+            ExecutorService threads, List<Endpoint> endpoints, Duration deadline, Function<Endpoint, T> call)
+            throws InterruptedException {
+        List<Callable<Reply<T>>> questions = endpoints.stream()
+                .<Callable<Reply<T>>>map(endpoint -> () -> ask(endpoint, call))
+                .toList();
+        List<Future<Reply<T>>> answers = threads.invokeAll(questions, deadline.toNanos(), TimeUnit.NANOSECONDS);
+        return inOrder(endpoints, deadline, answers);
     }
 
     /**

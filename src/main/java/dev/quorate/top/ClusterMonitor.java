@@ -4,6 +4,7 @@ import dev.quorate.concurrent.Daemons;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.EtcdSettings.Timeouts;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.LookTime;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Queries all members of a cluster repeatedly, and follows changes of its membership. */
 final class ClusterMonitor implements AutoCloseable {
@@ -64,13 +66,36 @@ final class ClusterMonitor implements AutoCloseable {
         try {
             while (true) {
                 Sleeper.real().sleep(MEMBERSHIP_INTERVAL);
-                if (ClusterProbe.look(client, LookTime.within(timeouts)) instanceof ClusterState state) {
+                if (!isUnchanged()
+                        && ClusterProbe.look(client, LookTime.within(timeouts)) instanceof ClusterState state) {
                     follow(state);
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Whether all known members are healthy and there are no others. It takes one call, where a full check takes two for each member. */
+    private boolean isUnchanged() {
+        List<MemberState> members;
+        synchronized (this) {
+            if (known.decides().isPresent()) {
+                return false;
+            }
+            members = members();
+        }
+        try {
+            return members.stream().allMatch(MemberState::healthy)
+                    && Set.copyOf(client.membership().list(false).members())
+                            .equals(members.stream().map(MemberState::member).collect(Collectors.toSet()));
+        } catch (OperatorException _) {
+            return false;
+        }
+    }
+
+    private synchronized List<MemberState> members() {
+        return known.members().stream().map(this::state).toList();
     }
 
     /** Starts and ends the queries of members that have joined, moved or left. */
@@ -104,8 +129,7 @@ final class ClusterMonitor implements AutoCloseable {
     /** What is known at the moment. Never waits for a member. */
     synchronized ClusterReading reading(Optional<String> name) {
         Instant now = clock.instant();
-        ClusterState state = new ClusterState(
-                known.clusterId(), known.members().stream().map(this::state).toList(), known.decides());
+        ClusterState state = new ClusterState(known.clusterId(), members(), known.decides());
         long newest = state.raftIndex().orElse(0);
         List<MemberReading> members = state.members().stream()
                 .map(member -> reading(member, newest, now))

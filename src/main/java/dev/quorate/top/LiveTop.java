@@ -3,13 +3,15 @@ package dev.quorate.top;
 import dev.quorate.output.LiveScreen;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** The live view of a cluster, until the operator leaves it. */
 final class LiveTop {
 
-    /** The time between two frames. They show what is known by then, so no member delays them. */
-    private static final Duration FRAME = Duration.ofMillis(500);
+    /** The longest time between two frames. They show what is known by then, so no member delays them. */
+    private static final Duration FRAME = Duration.ofSeconds(1);
 
     private final ClusterMonitor monitor;
     private final Optional<String> cluster;
@@ -32,7 +34,7 @@ final class LiveTop {
                 TopPainter painter = new TopPainter(zone, screen.columns(), screen.unicode());
                 screen.show(painter.page(reading, controls, work.lines(reading)));
                 ClusterReading shown = reading;
-                screen.key(FRAME)
+                screen.key(Collections.min(List.of(FRAME, controls.interval())))
                         .ifPresent(key -> controls.press(
                                 key, painter.table(shown, controls).columns()));
                 monitor.setInterval(controls.interval());

@@ -20,6 +20,9 @@ final class MemberMonitor implements AutoCloseable {
     /** After this time a member counts as unreachable, even if the interval is longer. */
     private static final Duration PATIENCE = Duration.ofMillis(1500);
 
+    /** A page of metrics has thousands of lines, and costs the member and the console far more than a status. */
+    private static final Duration METRICS_INTERVAL = Duration.ofSeconds(5);
+
     private static final Duration CERTIFICATE_INTERVAL = Duration.ofMinutes(1);
 
     private final Endpoint endpoint;
@@ -37,9 +40,17 @@ final class MemberMonitor implements AutoCloseable {
         this.status = new RepeatedQuery<>(
                 endpoint, interval, PATIENCE, place -> client.maintenance().status(place));
         this.metrics = new RepeatedQuery<>(
-                endpoint, interval, patience, place -> history.add(client.metrics(place), System.nanoTime()));
+                endpoint,
+                () -> metricsInterval(interval.get()),
+                patience,
+                place -> history.add(client.metrics(place), System.nanoTime()));
         this.certificate =
                 new RepeatedQuery<>(endpoint, () -> CERTIFICATE_INTERVAL, patience, client::serverCertificate);
+    }
+
+    /** The second reading comes early, because rates need two. */
+    private Duration metricsInterval(Duration chosen) {
+        return history.hasRates() && chosen.compareTo(METRICS_INTERVAL) < 0 ? METRICS_INTERVAL : chosen;
     }
 
     Endpoint endpoint() {

@@ -25,6 +25,7 @@ final class MemberTable {
     private final int barWidth;
     private final List<Map<TopColumn, StyledLine>> rows;
     private final Map<TopColumn, Integer> widths = new EnumMap<>(TopColumn.class);
+    private final Set<TopColumn> warning = EnumSet.noneOf(TopColumn.class);
     private final List<TopColumn> columns;
 
     MemberTable(List<MemberReading> members, int width, boolean unicode) {
@@ -35,7 +36,7 @@ final class MemberTable {
             widths.put(column, widest(column));
         }
         List<TopColumn> fitting = new ArrayList<>(List.of(TopColumn.values()));
-        for (TopColumn expendable : expendableFirst(members)) {
+        for (TopColumn expendable : expendableFirst()) {
             if (fitting.stream().mapToInt(column -> width(column) + 1).sum() - 1 > width) {
                 fitting.remove(expendable);
             }
@@ -44,10 +45,9 @@ final class MemberTable {
     }
 
     /** Columns with a warning are left out last. */
-    private static List<TopColumn> expendableFirst(List<MemberReading> members) {
+    private List<TopColumn> expendableFirst() {
         return TopColumn.expendableFirst().stream()
-                .sorted(Comparator.comparing(column -> members.stream()
-                        .anyMatch(member -> !column.sign(column.of(member)).isEmpty())))
+                .sorted(Comparator.comparing(warning::contains))
                 .toList();
     }
 
@@ -80,6 +80,9 @@ final class MemberTable {
 
     private StyledLine cell(TopColumn column, MemberReading member) {
         TopCell cell = column.of(member);
+        if (!column.sign(cell).isEmpty()) {
+            warning.add(column);
+        }
         if (column == TopColumn.DATABASE && member.full().isPresent()) {
             return bar(member).and(" %4s".formatted(cell.text() + column.sign(cell)), cell.emphasis());
         }

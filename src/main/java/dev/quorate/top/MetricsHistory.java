@@ -28,6 +28,7 @@ final class MetricsHistory {
 
     private final Deque<Reading> readings = new ArrayDeque<>();
     private @Nullable Reading last;
+    private volatile boolean rates;
 
     private record Reading(Metrics metrics, long nanoseconds) {
         MetricsPeriod until(Reading later) {
@@ -53,7 +54,12 @@ final class MetricsHistory {
         }
         Optional<MetricsPeriod> latest = Optional.ofNullable(last).map(before -> before.until(now));
         last = now;
+        rates = latest.isPresent();
         return new RecentMetrics(latest, readings.getFirst().until(now));
+    }
+
+    boolean hasRates() {
+        return rates;
     }
 
     private static double observations(Reading reading) {

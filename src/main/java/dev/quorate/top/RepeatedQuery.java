@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class RepeatedQuery<T> implements AutoCloseable {
 
     /** How soon a change of the interval takes effect. */
-    private static final Duration GLANCE = Duration.ofMillis(200);
+    private static final Duration GLANCE = Duration.ofSeconds(1);
 
+    private static final Duration LONGEST_AFTER_FAILURE = Duration.ofSeconds(10);
     private static final int LATENCIES_KEPT = 10;
 
     private final Deque<Optional<Duration>> latencies = new ArrayDeque<>();
@@ -42,13 +44,17 @@ final class RepeatedQuery<T> implements AutoCloseable {
 
     private void run(Duration patience) {
         long begin = System.nanoTime();
+        ExecutorService caller = Daemons.atMost(1, "top call");
         try {
             while (true) {
-                keep(EndpointQuery.ask(List.of(endpoint), patience, question).getFirst());
+                keep(EndpointQuery.ask(caller, List.of(endpoint), patience, question)
+                        .getFirst());
                 begin = awaitNext(begin);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            caller.shutdownNow();
         }
     }
 
@@ -83,6 +89,9 @@ final class RepeatedQuery<T> implements AutoCloseable {
      */
     private long next(long begin, long answered) {
         long length = interval.get().toNanos();
+        if (last().flatMap(Reply::failure).isPresent()) {
+            length = Math.min(length, LONGEST_AFTER_FAILURE.toNanos());
+        }
         return begin + ((answered - begin) / length + 1) * length;
     }
 

@@ -19,8 +19,11 @@ final class TopCommands implements CommandGroup {
     private static final Flag<Optional<Integer>> COUNT = Flag.optional(
                     "count", ValueTypes.COUNT, "number of results to print; implies --batch")
             .shortName('n');
-    private static final Flag<Duration> INTERVAL =
-            Flag.value("interval", TopInterval.TYPE, Duration.ofSeconds(1), "how often to query each member");
+    private static final Flag<Duration> INTERVAL = Flag.value(
+            "interval",
+            TopInterval.TYPE,
+            Duration.ofSeconds(1),
+            "how often to query each member; metrics at most every 5s");
 
     private final ClusterMonitors monitors;
 

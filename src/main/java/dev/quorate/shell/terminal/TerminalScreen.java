@@ -31,7 +31,9 @@ final class TerminalScreen implements LiveScreen {
     private static final int REST_OF_KEY_MILLISECONDS = 50;
 
     private static final String SHOW_CURSOR = "\u001b[?25h";
-    private static final String LEAVE = "\u001b[0m\u001b[?1049l" + SHOW_CURSOR;
+
+    /** Begins with a carriage return, because a pending wrap after a full row could reach the normal screen. */
+    private static final String LEAVE = "\r\u001b[0m\u001b[?1049l" + SHOW_CURSOR;
 
     private final Terminal terminal;
     private final TerminalStyle look;
