@@ -9,6 +9,7 @@ import dev.quorate.shell.line.Lexer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
+import org.jline.utils.InfoCmp.Capability;
 import org.jline.utils.NonBlockingReader;
 
 /**
@@ -189,6 +191,35 @@ final class ConsoleReader extends LineReaderImpl {
                 .append(shown)
                 .styled(AttributedStyle::faint, hint)
                 .toAttributedString();
+    }
+
+    /** Terminals wrap a long line in different ways when their width changes, so it is drawn again. */
+    @Override
+    protected void handleSignal(Terminal.Signal signal) {
+        lock.lock();
+        try {
+            boolean wrapped = wraps();
+            boolean hinting = doAutosuggestion;
+            super.handleSignal(signal);
+            doAutosuggestion = hinting;
+            if (signal == Terminal.Signal.WINCH && reading && (wrapped || wraps())) {
+                erase();
+                redisplay();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean wraps() {
+        return truth.columnLength() + new AttributedString(buf.toString()).columnLength() >= size.getColumns();
+    }
+
+    private void erase() {
+        display.update(new ArrayList<>(), 0, false);
+        terminal.puts(Capability.carriage_return);
+        terminal.puts(Capability.clr_eos);
+        display.reset();
     }
 
     /** At most {@code room} columns wide, so that the hint does not make the line wrap. */

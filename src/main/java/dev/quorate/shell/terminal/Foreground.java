@@ -86,9 +86,11 @@ final class Foreground {
                 event = events.take();
             }
             if (event.outcome != null) {
+                streams.showTyping();
                 return event.outcome;
             }
             if (interruptions++ > 0) {
+                streams.showTyping();
                 return leftBehind();
             }
             thread.interrupt();

@@ -1,7 +1,10 @@
 package dev.quorate.shell.terminal;
 
 import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.health.ClusterHealth;
 import dev.quorate.health.SeenHealth;
+import dev.quorate.session.Login;
+import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,6 +18,9 @@ final class HealthWatch implements AutoCloseable {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    /** Each attempt to log in makes every member compute a password hash. */
+    private static final Duration LOGIN_INTERVAL = Duration.ofSeconds(5);
+
     /** Delays the first check, because the operator is waiting for the first prompt. */
     private static final Duration HEAD_START = Duration.ofMillis(100);
 
@@ -26,8 +32,8 @@ final class HealthWatch implements AutoCloseable {
     private volatile @Nullable Seen seen;
     private volatile @Nullable Thread watcher;
 
-    /** The result of a check, and the cluster it belongs to. */
-    private record Seen(EtcdSettings cluster, SeenHealth health) {}
+    /** The result of a check, and the cluster and user it belongs to. */
+    private record Seen(EtcdSettings cluster, Optional<Login> login, SeenHealth health) {}
 
     /** @param paused whether a live view hides the prompt, so that no checks are needed */
     HealthWatch(Sessions sessions, HealthLook look, Runnable told, BooleanSupplier paused) {
@@ -44,7 +50,8 @@ final class HealthWatch implements AutoCloseable {
     /** The health of the current cluster at the last check; empty if it is unknown. */
     Optional<SeenHealth> health() {
         Seen last = seen;
-        if (last == null || !last.cluster.equals(sessions.standing().etcd())) {
+        Session now = sessions.standing();
+        if (last == null || !last.cluster.equals(now.etcd()) || !last.login.equals(now.login())) {
             return Optional.empty();
         }
         return Optional.of(last.health);
@@ -62,11 +69,16 @@ final class HealthWatch implements AutoCloseable {
             await(HEAD_START);
             while (true) {
                 lookOnce();
-                await(INTERVAL);
+                await(logsIn() ? LOGIN_INTERVAL : INTERVAL);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private boolean logsIn() {
+        return sessions.standing().login().isPresent()
+                && health().filter(ClusterHealth.class::isInstance).isEmpty();
     }
 
     /** Waits for {@code longest}, or until a check is requested. */
@@ -81,10 +93,11 @@ final class HealthWatch implements AutoCloseable {
             seen = null;
             return;
         }
-        EtcdSettings cluster = sessions.standing().etcd();
+        Session session = sessions.standing();
         try {
             Optional<SeenHealth> health = look.look();
-            seen = health.map(one -> new Seen(cluster, one)).orElse(null);
+            seen = health.map(one -> new Seen(session.etcd(), session.login(), one))
+                    .orElse(null);
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {

@@ -33,6 +33,7 @@ final class LineStreams implements OperatorTerminal {
     private final WaitNotice waiting;
     private volatile boolean interrupted;
     private volatile boolean cutOff;
+    private volatile boolean typingHidden;
     private volatile Runnable ctrlZ = () -> {};
     private volatile @Nullable LiveScreen screen;
 
@@ -65,6 +66,20 @@ final class LineStreams implements OperatorTerminal {
     @Override
     public void share() {
         waiting.end();
+        showTyping();
+    }
+
+    /** Turns the echo off, because an operator types a password again while the first one is still being checked. */
+    void hideTyping() {
+        if (!PlainReader.suits(terminal) && terminal.echo(false)) {
+            typingHidden = true;
+        }
+    }
+
+    void showTyping() {
+        if (typingHidden) {
+            terminal.echo(true);
+        }
     }
 
     @Override

@@ -54,6 +54,7 @@ final class TerminalQuestions implements Questions {
 
     @Override
     public char[] readSecret(String prompt) {
+        running.get().ifPresent(LineStreams::hideTyping);
         return answer(() -> PlainReader.suits(terminal)
                         ? new PlainReader(terminal).readSecret(Visible.text(prompt))
                         : reader().readLine(literally(prompt), NO_ECHO))
@@ -84,7 +85,7 @@ final class TerminalQuestions implements Questions {
     }
 
     private Optional<String> answer(Supplier<String> question) {
-        running.get().ifPresent(LineStreams::share);
+        running.get().ifPresent(line -> line.waiting().end());
         try {
             return Optional.of(question.get());
         } catch (UserInterruptException e) {

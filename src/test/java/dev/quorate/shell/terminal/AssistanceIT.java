@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.terminal.Key;
 import dev.quorate.testing.terminal.Screen;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -135,5 +136,22 @@ class AssistanceIT extends SharedConsole {
         output("echo before");
 
         console.enter("clear").await("empty screen", screen -> screen.text().equals(PROMPT));
+    }
+
+    @Test
+    void aLongLineIsDrawnAgainAfterAResize() throws Exception {
+        String line = "echo " + "0123456789".repeat(40) + "x";
+        console.type(line).await("9x");
+
+        for (int columns : List.of(67, 200, 80)) {
+            console.resize(columns, 24)
+                    .await(
+                            "the whole line",
+                            screen -> screen.text().replace("\n", "").endsWith(PROMPT + " " + line)
+                                    && screen.lines()
+                                                    .get(screen.cursorRow() - 1)
+                                                    .length()
+                                            == columns);
+        }
     }
 }

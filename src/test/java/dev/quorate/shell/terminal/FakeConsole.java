@@ -208,6 +208,14 @@ final class FakeConsole {
                         .runs(line -> line.note("hello " + line.readLine("name? (100%) "))),
                 CommandSpec.named("secret", "Asks for a secret")
                         .runs(line -> line.note("secret of " + line.readSecret("secret: ").length)),
+                CommandSpec.named("verify", "Asks for a secret, then waits").runs(line -> {
+                    line.readSecret("secret: ");
+                    await(line);
+                }),
+                CommandSpec.named("confirm", "Shows a table and asks").runs(line -> {
+                    line.preview(NUMBERS);
+                    line.readLine("sure? ");
+                }),
                 CommandSpec.named("login", "Is refused for a wrong password").runs(line -> {
                     throw new OperatorException(
                             new Failure("wrong password", null, ExitCode.ERROR, Refusal.WRONG_PASSWORD));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.terminal.Key;
 import dev.quorate.testing.terminal.TerminalDriver;
+import dev.quorate.time.Sleeper;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -130,5 +131,26 @@ class PipesIT extends SharedConsole {
     @Test
     void expandWritesOneCellPerLine() throws Exception {
         assertThat(output("numbers --expand | head 1")).isEqualTo("NUMBER      no1\nLAST DIGIT  1\n");
+    }
+
+    @Test
+    void whatIsConfirmedIsShownEvenIfTheOutputIsRedirected() throws Exception {
+        assertThat(console.enter("confirm > /dev/null").awaitCursorLine("sure?").text())
+                .contains("no100");
+
+        console.enter("yes").awaitCursorLine(PROMPT);
+    }
+
+    @Test
+    void typingIsHiddenWhileASecretIsCheckedAndShownAfterwards() throws Exception {
+        console.enter("verify").awaitCursorLine("secret:");
+        console.enter("first").await("waiting");
+
+        console.type("second");
+        Sleeper.real().sleep(Duration.ofMillis(300));
+
+        assertThat(console.press(Key.CTRL_C).awaitCursorLine(PROMPT).text()).doesNotContain("first", "second");
+        console.enter("!stty -a").await(" echo ");
+        console.awaitCursorLine(PROMPT);
     }
 }
