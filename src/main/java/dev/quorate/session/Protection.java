@@ -2,6 +2,8 @@ package dev.quorate.session;
 
 import dev.quorate.command.ChangeTarget;
 import dev.quorate.etcd.Endpoint;
+import dev.quorate.job.JobLocal;
+import dev.quorate.job.JobScope;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +35,11 @@ public final class Protection {
 
     private final ContextStore contexts;
     private final Clock clock;
-    private final Map<String, Instant> unlocked = new HashMap<>();
+    private final JobLocal<Object> job = new JobLocal<>(Object::new);
+    private final Map<Unlock, Instant> unlocked = new HashMap<>();
+
+    /** @param job the only job that it applies to; empty for the console with all its jobs */
+    private record Unlock(String context, Optional<Object> job) {}
 
     public Protection(ContextStore contexts, Clock clock) {
         this.contexts = contexts;
@@ -79,29 +85,31 @@ public final class Protection {
     }
 
     private synchronized State state(String context) {
-        Instant until = unlocked.get(context);
         Instant now = clock.instant();
-        if (until == null || !now.isBefore(until)) {
-            unlocked.remove(context);
-            return new State.Locked(context);
-        }
-        return new State.Unlocked(context, Duration.between(now, until));
+        unlocked.values().removeIf(end -> !now.isBefore(end));
+        Instant until =
+                unlocked.get(unlocked.containsKey(own(context)) ? own(context) : new Unlock(context, Optional.empty()));
+        return until == null ? new State.Locked(context) : new State.Unlocked(context, Duration.between(now, until));
+    }
+
+    private Unlock own(String context) {
+        return new Unlock(context, JobScope.isActive() ? Optional.of(job.get()) : Optional.empty());
     }
 
     /** Protects {@code context}, and locks it if it was unlocked. */
     public synchronized void protect(String context) {
         contexts.protect(context);
-        unlocked.remove(context);
+        unlocked.keySet().removeIf(unlock -> unlock.context().equals(context));
     }
 
     public void unprotect(String context) {
         contexts.unprotect(context);
     }
 
-    /** Lets this process change things in {@code context} for {@code time}. Returns when that ends. */
+    /** Lets this console or job change things in {@code context} for {@code time}. Returns when that ends. */
     public synchronized Instant unlock(String context, Duration time) {
         Instant until = clock.instant().plus(time);
-        unlocked.put(context, until);
+        unlocked.put(own(context), until);
         return until;
     }
 

@@ -200,13 +200,13 @@ public final class LineInvocation implements Invocation, PositionalWords {
 
     @Override
     public String readLine(String prompt) {
-        return streams.questions().readLine(prompt);
+        return guard.asking(line, () -> streams.questions().readLine(prompt));
     }
 
     @Override
     public char[] readSecret(String prompt) {
         try {
-            return streams.questions().readSecret(prompt);
+            return guard.asking(line, () -> streams.questions().readSecret(prompt));
         } catch (EndOfInputException e) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

@@ -8,9 +8,11 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Confirmation;
 import dev.quorate.guard.Risk;
+import dev.quorate.job.JobScope;
 import dev.quorate.session.Protection;
 import dev.quorate.session.Protection.State;
 import dev.quorate.session.Session;
+import java.util.function.Supplier;
 
 /**
  * Checks every line that changes something in a protected context. Commands declare what a line can do, so no command can
@@ -32,12 +34,10 @@ record ProtectionGuard(Protection protection, Session session, boolean script) {
     void pass(Values line, Invocation asker) {
         Effect effect = line.command().effectOf().apply(line);
         OnProtected rule = line.command().onProtected().apply(line);
-        if (effect == Effect.READS
-                || rule == OnProtected.RUNS
-                || session.options().dryRun()) {
+        if (isExempt(line)) {
             return;
         }
-        switch (protection.of(line.command().changes().apply(line), session)) {
+        switch (stateOf(line)) {
             case State.Open open -> {}
             case State.Locked locked -> {
                 refuseUnlessAskable(line, locked.context(), rule, asker);
@@ -45,6 +45,29 @@ record ProtectionGuard(Protection protection, Session session, boolean script) {
             }
             case State.Unlocked unlocked -> refuseIfNever(line, unlocked.context(), rule);
         }
+    }
+
+    private boolean isExempt(Values line) {
+        return line.command().effectOf().apply(line) == Effect.READS
+                || line.command().onProtected().apply(line) == OnProtected.RUNS
+                || session.options().dryRun();
+    }
+
+    private State stateOf(Values line) {
+        return protection.of(line.command().changes().apply(line), session);
+    }
+
+    /** Asks a question of {@code line}. That of a job may wait for hours, so its cluster must not have been locked meanwhile. */
+    <T> T asking(Values line, Supplier<T> question) {
+        boolean watched = JobScope.isActive() && !isExempt(line) && !(stateOf(line) instanceof State.Locked);
+        T answer = question.get();
+        if (watched && stateOf(line) instanceof State.Locked(String context)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    context + " became protected while " + line.command().words() + " waited for the answer",
+                    "run the line again");
+        }
+        return answer;
     }
 
     private void refuseUnlessAskable(Values line, String context, OnProtected rule, Invocation asker) {

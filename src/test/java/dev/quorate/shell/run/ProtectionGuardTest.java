@@ -8,18 +8,23 @@ import dev.quorate.command.CommandSpec;
 import dev.quorate.command.Effect;
 import dev.quorate.command.OnProtected;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.job.JobScope;
 import dev.quorate.session.Context;
+import dev.quorate.session.Protection;
 import dev.quorate.session.SettingName;
 import dev.quorate.session.SettingValues;
 import dev.quorate.shell.line.ScriptVariables;
+import dev.quorate.shell.line.SourceText;
 import dev.quorate.shell.script.Script;
 import dev.quorate.shell.script.ScriptRunner;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -248,5 +253,33 @@ class ProtectionGuardTest {
         shell.run("put k v", streams);
 
         assertThat(shell.auditLines()).last().asString().contains("\"cluster\":\"prod\"", "\"status\":3");
+    }
+
+    private static <T> T inJob(Supplier<T> work) {
+        return new JobScope(Clock.systemUTC(), Clock.systemUTC()).run(work);
+    }
+
+    @Test
+    void aJobUnlocksOnlyForItself() {
+        Protection.State inJob = inJob(() -> {
+            shell.protection.unlock("prod", Duration.ofHours(1));
+            return shell.protection.of("prod");
+        });
+
+        assertThat(inJob).isInstanceOf(Protection.State.Unlocked.class);
+        assertThat(shell.protection.of("prod")).isInstanceOf(Protection.State.Locked.class);
+    }
+
+    @Test
+    void theAnswerToAJobIsRefusedIfItsClusterWasLockedMeanwhile() throws Exception {
+        shell.protection.unlock("prod", Duration.ofHours(1));
+        var guard = new ProtectionGuard(shell.protection, shell.sessions.standing(), false);
+        var line = shell.binder.bind(SourceText.ofArguments(List.of("defrag")));
+
+        assertThatThrownBy(() -> inJob(() -> guard.asking(line, () -> {
+                    shell.protection.protect("prod");
+                    return "yes";
+                })))
+                .hasMessageContaining("prod became protected while defrag waited");
     }
 }
