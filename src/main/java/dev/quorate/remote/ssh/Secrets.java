@@ -1,6 +1,7 @@
 package dev.quorate.remote.ssh;
 
 import dev.quorate.failure.OperatorException;
+import dev.quorate.job.JobLocal;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
@@ -17,7 +18,7 @@ final class Secrets {
 
     private final SshQuestions questions;
     private final Map<String, char[]> opened = new ConcurrentHashMap<>();
-    private final ReentrantLock asking = new ReentrantLock();
+    private final JobLocal<ReentrantLock> asking = new JobLocal<>(ReentrantLock::new);
 
     Secrets(SshQuestions questions) {
         this.questions = questions;
@@ -40,11 +41,11 @@ final class Secrets {
     }
 
     boolean agrees(String question) throws InterruptedException {
-        asking.lockInterruptibly();
+        asking.get().lockInterruptibly();
         try {
             return questions.agrees(question);
         } finally {
-            asking.unlock();
+            asking.get().unlock();
         }
     }
 
@@ -63,13 +64,13 @@ final class Secrets {
         if (!questions.person()) {
             return false;
         }
-        asking.lockInterruptibly();
+        asking.get().lockInterruptibly();
         try {
             char[] meanwhile = opened.getOrDefault(purpose, before);
             return (!Arrays.equals(meanwhile, before) && lock.opensWith(meanwhile))
                     || (lock.asks() && ask(purpose, prompt, lock));
         } finally {
-            asking.unlock();
+            asking.get().unlock();
         }
     }
 

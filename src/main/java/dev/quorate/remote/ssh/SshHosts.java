@@ -1,5 +1,6 @@
 package dev.quorate.remote.ssh;
 
+import dev.quorate.job.JobLocal;
 import dev.quorate.remote.Host;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +14,9 @@ public final class SshHosts implements AutoCloseable {
     private final SshConnector connector;
     private final Elevator elevator;
     private final SudoPasswords passwords = new SudoPasswords();
-    private final Map<SshSettings, SshHost> hosts = new ConcurrentHashMap<>();
+
+    /** Each job has its own connections, because a host is busy while its login waits for an answer. */
+    private final JobLocal<Map<SshSettings, SshHost>> hosts = new JobLocal<>(ConcurrentHashMap::new, SshHosts::close);
 
     /** @param environment the environment variables; {@code HOME} and {@code SSH_AUTH_SOCK} are used */
     public SshHosts(SshQuestions questions, Map<String, String> environment, SshLimits limits) {
@@ -33,7 +36,7 @@ public final class SshHosts implements AutoCloseable {
     }
 
     public Host host(SshSettings settings) {
-        return hosts.computeIfAbsent(settings, each -> new SshHost(each, connector, elevator));
+        return hosts.get().computeIfAbsent(settings, each -> new SshHost(each, connector, elevator));
     }
 
     /** The key a host currently presents. Does not log in to the host. */
@@ -53,6 +56,10 @@ public final class SshHosts implements AutoCloseable {
 
     @Override
     public void close() {
+        close(hosts.get());
+    }
+
+    private static void close(Map<SshSettings, SshHost> hosts) {
         hosts.values().forEach(SshHost::close);
         hosts.clear();
     }
