@@ -172,17 +172,22 @@ public final class UndoJournal {
         }
     }
 
-    /** The writes of the last command that wrote to {@code cluster}, in order; empty if none is known. */
+    /**
+     * The writes of the last command that wrote to {@code cluster}, in order; empty if none is known. Writes of jobs and other
+     * consoles may lie between them.
+     */
     public List<Write> last(long cluster) {
         Path file = file(cluster);
         Deque<Write> last = new ArrayDeque<>();
         for (String line : lines(file).reversed()) {
             Write write = parsed(line, file);
             boolean same = last.isEmpty() || last.getFirst().entry() == write.entry();
-            if (write.cluster() == cluster && !same) {
+            if (write.cluster() == cluster
+                    && !same
+                    && last.getFirst().revision() == last.getFirst().entry()) {
                 break;
             }
-            if (write.cluster() == cluster) {
+            if (write.cluster() == cluster && same) {
                 last.addFirst(write);
             }
         }

@@ -58,6 +58,23 @@ class UndoJournalTest {
         assertThat(file.resolveSibling("undo.old")).exists();
     }
 
+    @Test
+    void findsAllWritesOfACommandThoughAnotherWroteBetweenThem() {
+        QuorateHome home = new QuorateHome(directory);
+        UndoJournal journal =
+                new UndoJournal(home, new Sessions(new SessionResolver(Map.of(), new ContextStore(home)).forOneLine()));
+        UndoJournal.Entry job = journal.begin();
+
+        put(journal, 6, "before");
+        job.add(new ResponseHeader(CLUSTER, 1, 7, 2), KeyRange.single(Bytes.of("a")));
+        put(journal, 8, "between");
+        job.add(new ResponseHeader(CLUSTER, 1, 9, 2), KeyRange.single(Bytes.of("b")));
+
+        assertThat(journal.last(CLUSTER))
+                .extracting(UndoJournal.Write::revision)
+                .containsExactly(7L, 9L);
+    }
+
     /** Records a transaction that wrote {@code keys}. */
     private static void put(UndoJournal journal, long revision, String... keys) {
         ResponseHeader header = new ResponseHeader(CLUSTER, 1, revision, 2);
