@@ -5,6 +5,7 @@ import dev.quorate.etcd.WatchRequest;
 import dev.quorate.etcd.WatchResponse;
 import dev.quorate.etcd.Watches;
 import dev.quorate.job.ProgressMeter;
+import dev.quorate.output.OutputFormat;
 import java.util.function.Consumer;
 
 /** Runs one watch. After a gap it continues for an operator, who sees the message, but fails for a program, as etcdctl does. */
@@ -32,7 +33,8 @@ record SingleWatch(Invocation line, Watches watches, WatchLine watch) {
     }
 
     private boolean continues(WatchCoverage coverage) {
-        return line.interactive()
+        boolean readByOperator = line.interactive() && line.format() == OutputFormat.AUTO;
+        return readByOperator
                 && watch.command().isEmpty()
                 && coverage.resumption().isPresent();
     }

@@ -25,7 +25,7 @@ class SingleWatchTest {
 
     private static FakeInvocation line(String... words) {
         return new FakeInvocation(
-                Lines.bind(List.of(WatchLine.declaration().runs(_ -> {})), List.of(words)), OutputFormat.SIMPLE);
+                Lines.bind(List.of(WatchLine.declaration().runs(_ -> {})), List.of(words)), OutputFormat.AUTO);
     }
 
     private void run(FakeInvocation line) throws InterruptedException {
