@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -139,6 +140,16 @@ final class JobOutput extends OutputStream implements Questions {
             return Optional.of(gap);
         }
         return texts.isEmpty() ? Optional.empty() : Optional.of(removeOldest());
+    }
+
+    /** The last two unread messages, as an error and its hint take. */
+    synchronized List<String> lastNotes() {
+        return texts.reversed().stream()
+                .filter(Text::note)
+                .limit(2)
+                .map(text -> RawText.of(text.bytes()))
+                .toList()
+                .reversed();
     }
 
     synchronized boolean hasUnread() {

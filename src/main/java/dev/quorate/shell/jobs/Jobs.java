@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The jobs of a console. Their numbers are not used again, so that {@code stop} never ends another job than the one meant. */
 public final class Jobs {
@@ -168,13 +169,19 @@ public final class Jobs {
         jobs.remove(job);
     }
 
-    /** Stops all jobs and waits for them, even if the calling thread was interrupted before. */
-    public void stopAll() {
-        jobs.forEach(Job::stop);
+    /**
+     * Stops all jobs and waits for them, even if the calling thread was interrupted before.
+     *
+     * @return the state and the last messages of those that were running, which say how to continue a plan
+     */
+    public List<String> stopAll() {
+        List<Job> running = jobs.stream().filter(Job::isRunning).toList();
+        running.forEach(Job::stop);
+        jobs.clear();
         boolean interrupted = Thread.interrupted();
         long end = System.nanoTime() + PATIENCE.toNanos();
         try {
-            for (Job job : jobs) {
+            for (Job job : running) {
                 job.await(Duration.ofNanos(end - System.nanoTime()));
             }
         } catch (InterruptedException e) {
@@ -183,6 +190,9 @@ public final class Jobs {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+        return running.stream()
+                .flatMap(job -> Stream.concat(Stream.of(job.status().summary()), job.output().lastNotes().stream()))
+                .toList();
     }
 
     /** Fails instead of being empty, because {@code put KEY &} would erase the value. */

@@ -3,7 +3,6 @@ package dev.quorate.shell.terminal;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
-import dev.quorate.health.SeenHealth;
 import dev.quorate.output.Folding;
 import dev.quorate.session.OwnCertificate;
 import dev.quorate.session.Protection;
@@ -86,8 +85,8 @@ public final class ReplRunner implements InteractiveConsole {
             this.painter = new PromptPainter(look);
             this.watch = new HealthWatch(
                     surroundings.sessions(),
-                    this::check,
-                    repaint,
+                    surroundings.health(),
+                    this::checked,
                     () -> running.filter(LineStreams::hasScreen).isPresent());
             this.countdown = new Countdown(this::protection, repaint);
             this.pastes = new PasteGuard(terminal, questions, this::protection);
@@ -107,6 +106,7 @@ public final class ReplRunner implements InteractiveConsole {
                 while (true) {
                     Outcome outcome = read().map(this::runTyped).orElse(new Outcome(ExitCode.OK.status(), true));
                     if (outcome.leave() && new LeaveGuard(terminal, questions, jobs).allows()) {
+                        jobs.stopAll().forEach(line -> TerminalText.line(terminal, line));
                         return outcome.status();
                     }
                     watch.refresh();
@@ -117,10 +117,11 @@ public final class ReplRunner implements InteractiveConsole {
             }
         }
 
-        /** Finds out what the prompt shows, in the background. */
-        private Optional<SeenHealth> check() throws Exception {
-            certificate.refresh(surroundings.sessions().standing());
-            return surroundings.health().look();
+        /** Shows the health first, because reading a certificate takes a while the first time. */
+        private void checked() {
+            repaint.run();
+            fence.guard(() -> certificate.refresh(surroundings.sessions().standing()));
+            repaint.run();
         }
 
         private List<String> notices() {

@@ -104,6 +104,7 @@ class JobsIT extends SharedConsole {
             own.press(Key.CTRL_D).awaitCursorLine("Stop this job and leave? (yes/no)");
 
             assertThat(own.enter("yes").awaitExit()).isZero();
+            own.await("): wait\nwaiting");
         }
     }
 
