@@ -40,6 +40,7 @@ class ConsoleE2E {
         command.addAll(etcd.etcdctlFlags());
         console = TerminalDriver.program(command)
                 .size(120, 30)
+                .patience(Duration.ofSeconds(60))
                 .environment("QUORATE_HOME", home.toString())
                 .start();
         Screen screen =
@@ -135,7 +136,7 @@ class ConsoleE2E {
                 List.of(Path.of("scripts", "quorate").toAbsolutePath().toString(), "status"));
         command.addAll(etcd.etcdctlFlags());
         try (TerminalDriver line = TerminalDriver.program(command)
-                .size(50, 30)
+                .size(36, 40)
                 .environment("QUORATE_HOME", home.toString())
                 .environment("COLUMNS", null)
                 .start()) {

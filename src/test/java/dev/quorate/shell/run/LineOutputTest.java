@@ -83,7 +83,7 @@ class LineOutputTest {
     @ParameterizedTest
     @CsvSource({
         "print | exit 7, 7",
-        "half | exit 7, 2",
+        "half | (cat; exit 7), 2",
         "half | cat, 2",
         "print | false | cat, 0",
         "!exit 3, 3",

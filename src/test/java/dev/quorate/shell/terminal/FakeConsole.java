@@ -163,11 +163,11 @@ final class FakeConsole {
 
     /** A command for each kind of names, all of which somebody chose who means no good. */
     private static CommandSpec naming(CompletionKind kind) {
-        Argument<String> name =
-                Argument.required("name", ValueTypes.KEY.named("name").completing(kind), "a name");
+        Argument<Optional<String>> name =
+                Argument.optional("name", ValueTypes.KEY.named("name").completing(kind), "a name");
         return CommandSpec.named("name " + kind.name().toLowerCase(Locale.ROOT), "Takes a name")
-                .arguments(name)
-                .runs(line -> write(line, "took " + Quoting.of(line.get(name)) + "\n"));
+                .arguments(VALUE, name)
+                .runs(line -> write(line, "took " + Quoting.of(line.get(name).orElseThrow()) + "\n"));
     }
 
     private static List<CommandSpec> commands() {

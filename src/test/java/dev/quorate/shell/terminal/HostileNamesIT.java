@@ -50,12 +50,12 @@ class HostileNamesIT {
     void everyCompleterPutsInOneWordThatMeansTheName(CompletionKind kind) throws Exception {
         for (String name : HostileNames.NAMES) {
             String letter = name.substring(0, 1);
-            console.type("name " + kind.name().toLowerCase(Locale.ROOT) + " " + letter)
+            console.type("name " + kind.name().toLowerCase(Locale.ROOT) + " k " + letter)
                     .press(Key.TAB, Key.ENTER);
             console.await("took " + Quoting.of(name));
             console.press(Key.CTRL_L);
         }
-        console.type("name " + kind.name().toLowerCase(Locale.ROOT) + " ").press(Key.TAB);
+        console.type("name " + kind.name().toLowerCase(Locale.ROOT) + " k ").press(Key.TAB);
         console.await("c\\x1b]0;owned\\x07");
         console.press(Key.TAB, Key.TAB, Key.TAB).awaitSilence(Duration.ofMillis(300));
 
