@@ -280,7 +280,7 @@ function __quorate_at # what may stand at a place among the command words
             set -a __quorate_flags --period\t'how long to watch the members\' metrics' --no-hosts\t'leaves out the checks that need SSH' --sudo-password-file\t'takes the password for sudo on the hosts from the first line of this file' --sudo-password-env\t'takes the password for sudo on the hosts from this variable'
             set -a __quorate_kinds '--period=' '--sudo-password-file=file' '--sudo-password-env='
         case top
-            set -a __quorate_flags --batch\t'print one result after another instead of a live view' --count\t'number of results to print; implies --batch' --interval\t'how often to query each member'
+            set -a __quorate_flags --batch\t'print one result after another instead of a live view' --count\t'number of results to print; implies --batch' --interval\t'how often to query each member; metrics at most every 5s'
             set -a __quorate_kinds '--count=' '-n=' '--interval='
         case endpoint
             set -a __quorate_words status\t'Shows the status of each endpoint' health\t'Checks the health of each endpoint' hashkv\t'Shows the hash of each endpoint\'s key history'

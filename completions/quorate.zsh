@@ -384,7 +384,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--period=' '--sudo-password-file=file' '--sudo-password-env=')
         ;;
     top)
-        flags=('--batch:print one result after another instead of a live view' '--count:number of results to print; implies --batch' '--interval:how often to query each member')
+        flags=('--batch:print one result after another instead of a live view' '--count:number of results to print; implies --batch' '--interval:how often to query each member; metrics at most every 5s')
         kinds=('--count=' '-n=' '--interval=')
         ;;
     endpoint)
