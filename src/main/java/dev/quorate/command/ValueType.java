@@ -56,6 +56,13 @@ public record ValueType<T>(
         return new ValueType<>(placeholder, choices, completes, anyBytes, whatIsWritten, parser);
     }
 
+    /** Whether its words name files or directories. */
+    public boolean isPath() {
+        return completes == CompletionKind.FILE
+                || completes == CompletionKind.DIRECTORY
+                || completes == CompletionKind.SNAPSHOT;
+    }
+
     /** Converts {@code word} to a value. */
     public T parse(String word) throws BadValueException {
         if (!anyBytes && !RawText.isUnicode(word)) {

@@ -142,7 +142,7 @@ final class EtcdctlLine extends ExportedLine {
         if (type.completes() == CompletionKind.MEMBER) {
             command.add(inner.memberId(word.text()));
         } else if (type.secrecy().equals(Secrecy.LOGIN) || inner.shown(word).equals(word.text())) {
-            command.add(spelled(type, word.text()));
+            command.add(spelled(type, word.as(type)));
         } else {
             command.add("", word.text(), inner.shown(word));
         }

@@ -19,13 +19,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What a line would do, from the declaration of its command and from its dry run. */
 record Explanation(InnerLine inner, TracedRun run) {
-    private static final Set<CompletionKind> FILES =
-            Set.of(CompletionKind.FILE, CompletionKind.DIRECTORY, CompletionKind.SNAPSHOT);
 
     View view() {
         Map<String, List<String>> facts = new LinkedHashMap<>();
@@ -147,12 +144,12 @@ record Explanation(InnerLine inner, TracedRun run) {
     private List<String> files() {
         List<String> files = new ArrayList<>();
         inner.arguments().forEach((word, type) -> {
-            if (FILES.contains(type.completes())) {
+            if (type.isPath()) {
                 files.add(Quoting.of(word.text()));
             }
         });
         inner.flags().forEach((flag, words) -> {
-            if (FILES.contains(flag.type().completes())) {
+            if (flag.type().isPath()) {
                 words.forEach(word -> files.add(Quoting.of(word) + " (" + flag + ")"));
             }
         });

@@ -61,9 +61,9 @@ final class QuorateLine extends ExportedLine {
             return;
         }
         addDashesBefore(word);
-        if (type.secrecy().holdsPassword()) {
-            command.add(referring(type, word.text()));
-        } else if (value && !inner.shown(word).equals(word.text())) {
+        if (type.secrecy().holdsPassword() || inner.shown(word).equals(word.text())) {
+            command.add(referring(type, word.as(type)));
+        } else if (value) {
             command.secretInput("the value");
         } else {
             command.add("", word.text(), inner.shown(word));

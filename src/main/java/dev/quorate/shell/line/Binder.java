@@ -210,7 +210,10 @@ public final class Binder {
     private static List<String> values(List<Scan.Given> given) {
         List<String> words = new ArrayList<>();
         for (Scan.Given one : given) {
-            words.add(one.value());
+            words.add(
+                    one.holder().text().equals(one.value())
+                            ? one.holder().as(one.flag().type())
+                            : one.value());
         }
         return words;
     }
@@ -252,7 +255,7 @@ public final class Binder {
         }
         List<String> texts = new ArrayList<>();
         for (Word word : words) {
-            texts.add(word.text());
+            texts.add(word.as(argument.type()));
         }
         try {
             return argument.parse(texts);

@@ -8,12 +8,9 @@ public interface PositionalWords extends Values {
 
     List<Word> positionals();
 
-    /** An argument that was read from a line never begins at 0; one that was given whole always does. */
     @Override
     default boolean endsWithBareWord() {
-        return !positionals().isEmpty()
-                && !positionals().getLast().quoted()
-                && positionals().getLast().start() > 0;
+        return !positionals().isEmpty() && positionals().getLast().isBare();
     }
 
     /** The words of {@code line}, which was bound by the {@link Binder}. */

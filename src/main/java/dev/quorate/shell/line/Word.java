@@ -1,5 +1,7 @@
 package dev.quorate.shell.line;
 
+import dev.quorate.command.ValueType;
+import dev.quorate.environment.UserHome;
 import java.util.List;
 import java.util.Map;
 
@@ -39,6 +41,19 @@ public record Word(
     /** A word that needs no parsing, such as an argument of the process: the {@code index}th, from 0. */
     static Word whole(String text, int index) {
         return new Word(text, 0, text.length(), 1, index + 1, false);
+    }
+
+    /**
+     * Whether it is an argument that was typed in the console or a script, without quotes and variables. One that was read from a
+     * line never begins at 0; one that was given whole always does.
+     */
+    boolean isBare() {
+        return !quoted && start > 0;
+    }
+
+    /** Its text as a value of {@code type}. As in a shell, a path may begin with {@code ~/} for the home directory. */
+    public String as(ValueType<?> type) {
+        return type.isPath() && isBare() && text.startsWith("~/") ? UserHome.ofThisProcess() + text.substring(1) : text;
     }
 
     /** Whether part of its text is not known yet. */
