@@ -10,6 +10,7 @@ import dev.quorate.shell.line.CommandNode;
 import dev.quorate.shell.line.Expectation;
 import dev.quorate.shell.line.GlobalOptions;
 import dev.quorate.shell.line.SourceText;
+import dev.quorate.shell.line.Word;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -65,12 +66,11 @@ public final class LineCompletion {
             return words(type, line.typed());
         }
         try {
-            return source.proposeAfter(
-                    binder.bind(SourceText.NONE.saying(line.before()))
-                            .positionals()
-                            .getLast()
-                            .text(),
-                    line.typed());
+            List<Word> before =
+                    binder.bind(SourceText.NONE.saying(line.before())).positionals();
+            return before.isEmpty()
+                    ? Proposals.NONE
+                    : source.proposeAfter(before.getLast().text(), line.typed());
         } catch (BindException _) {
             return Proposals.NONE;
         }

@@ -111,6 +111,10 @@ class ClusterSourcesIT {
                     .extracting(Proposal::value)
                     .containsExactly(value);
         }
+        assertThat(completion
+                        .propose(TypedLine.of("put k --help ").orElseThrow())
+                        .list())
+                .allMatch(flag -> flag.value().startsWith("--"));
         assertThat(source.proposeAfter("/registry/services/token", "").list()).isEmpty();
         assertThat(source.proposeAfter("/registry/poddisruptionbudgets/x", "").list())
                 .isEmpty();
