@@ -83,6 +83,9 @@ class KilledConsoleE2E {
         writeFile(List.of("etcd1", "etcd2", "etcd3"), "");
         assertThat(killedUntilDone()).containsAll(STEPS);
         assertSettled(3);
+        EveryStatement.check(quorate, "killed");
+        assertThat(quorate.run("explain", "cluster", "down", "killed").output())
+                .contains("etcd2 (SSH to " + hosts.address("etcd2") + ")", "/etc/etcd");
 
         writeGrown();
         assertThat(killedUntilDone()).containsAll(STEPS_ON_A_CLUSTER_THAT_RUNS);

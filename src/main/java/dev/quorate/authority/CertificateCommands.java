@@ -126,7 +126,7 @@ final class CertificateCommands implements CommandGroup {
 
     private CommandSpec verify() {
         return CommandSpec.named("pki verify", "Checks a certificate against its key and its CA")
-                .example("pki verify root")
+                .example("pki verify root.crt root.key ca.crt")
                 .group(GROUP)
                 .arguments(CERTIFICATE, KEY, CA)
                 .flags(PkiFlags.DIRECTORY, PROFILE, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)

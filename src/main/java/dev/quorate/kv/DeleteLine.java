@@ -29,7 +29,8 @@ final class DeleteLine {
                 .sends("KV.DeleteRange")
                 .details("""
                         kv revert --last undoes it. If 100 keys or more are deleted, they are also copied to an undo file \
-                        on this machine, which still works after a compaction. The newest 10 of these files are kept.
+                        on this machine, which still works after a compaction. Like a snapshot, it holds secrets too, \
+                        and only you can read it. The newest 10 of these files are kept.
                         """)
                 .example("del /app/limit")
                 .example("del /app/ --prefix")

@@ -6,17 +6,17 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The etcd processes of one sandbox, however they came to be. */
-final class SandboxProcesses {
+public final class SandboxProcesses {
 
     private SandboxProcesses() {}
 
-    static List<ProcessHandle> below(Path directory) {
+    public static List<ProcessHandle> below(Path directory) {
         return ProcessHandle.allProcesses()
                 .filter(process -> commandLine(process).contains("--config-file\0" + directory + "/"))
                 .toList();
     }
 
-    static void endAllBelow(Path directory) {
+    public static void endAllBelow(Path directory) {
         for (ProcessHandle process : below(directory)) {
             process.destroyForcibly();
             process.onExit().join();
