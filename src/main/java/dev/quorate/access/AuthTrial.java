@@ -11,6 +11,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.failure.Refusal;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Enables authentication in a way that cannot lock the operator out. etcd checks no password while authentication is
@@ -25,8 +26,12 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
 
     /** Whether authentication is enabled. Tries a wrong login, because etcd 3.4 has no call that reports it. */
     boolean isEnabled() {
+        return isRefused(randomLogin());
+    }
+
+    private boolean isRefused(Credentials user) {
         try {
-            as(settings.withCredentials(randomLogin()), Access::users);
+            as(settings.withCredentials(user), Access::users);
             return false;
         } catch (OperatorException e) {
             if (e.failure().refusal() == Refusal.WRONG_PASSWORD) {
@@ -47,7 +52,9 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
             deleteUser(access);
             access.addUser(USER, temporary.password());
         });
-        Rollback rollback = rollback(settings.withCredentials(temporary));
+        // If the temporary user is gone, the login has deleted it and only the answer was lost.
+        Rollback rollback =
+                new Rollback(() -> disable(() -> isRefused(temporary) ? login : settings.withCredentials(temporary)));
         try {
             as(settings, access -> {
                 access.grantRole(USER, RootUser.NAME);
@@ -71,12 +78,12 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
 
     /** Disables authentication with {@code login}, unless it is cancelled. */
     Rollback rollback(EtcdSettings login) {
-        return new Rollback(() -> disable(login));
+        return new Rollback(() -> disable(() -> login));
     }
 
-    private void disable(EtcdSettings login) {
+    private void disable(Supplier<EtcdSettings> login) {
         try {
-            as(login, Access::disable);
+            as(login.get(), Access::disable);
             as(settings, AuthTrial::deleteUser);
         } catch (OperatorException e) {
             throw new OperatorException(
