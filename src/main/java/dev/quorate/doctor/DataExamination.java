@@ -2,7 +2,6 @@ package dev.quorate.doctor;
 
 import dev.quorate.doctor.reading.DataReadings;
 import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EndpointStatus;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.LeaseCount;
@@ -14,9 +13,7 @@ import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import dev.quorate.session.Sessions;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -31,10 +28,7 @@ record DataExamination(Sessions sessions, SizeLog sizes, Function<String, Option
 
     DataReadings read(EtcdClient client, ClusterState state) throws InterruptedException {
         Duration deadline = sessions.current().etcd().timeouts().command();
-        Map<Endpoint, EndpointStatus> members = new LinkedHashMap<>();
-        for (MemberState member : state.members()) {
-            member.endpoint().ifPresent(endpoint -> member.status().ifPresent(status -> members.put(endpoint, status)));
-        }
+
         List<Endpoint> leader = state.leader().filter(MemberState::healthy).flatMap(MemberState::endpoint).stream()
                 .toList();
         Optional<LeaseCount> leases =
@@ -43,7 +37,7 @@ record DataExamination(Sessions sessions, SizeLog sizes, Function<String, Option
                         .findFirst()
                         .flatMap(Reply::value);
         return new DataReadings(
-                MemberHashes.of(client, members, deadline),
+                MemberHashes.of(client, state.members(), deadline),
                 leases,
                 sizes.of(state.clusterId()),
                 sessions.current().cluster().flatMap(snapshots).map(LastSnapshot::saved));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -57,6 +58,16 @@ record KeptSnapshot(Path file, Instant saved, long size, Optional<SnapshotManife
 
     String manifestName() {
         return SnapshotFolder.manifest(file).getFileName().toString();
+    }
+
+    /** Equal for snapshots of one cluster. The name is not enough in a directory that several operators use. */
+    List<String> origin() {
+        return List.of(cluster(), manifest.map(SnapshotManifest::clusterId).orElse(""));
+    }
+
+    /** 0 without a manifest. */
+    long revision() {
+        return manifest.map(SnapshotManifest::revision).orElse(0L);
     }
 
     String cluster() {

@@ -67,6 +67,8 @@ public final class ManifestWriter {
         return new SnapshotManifest(
                 clock.instant().truncatedTo(ChronoUnit.SECONDS),
                 sessions.current().shownName(),
+                status.map(answer -> Long.toHexString(answer.header().clusterId()))
+                        .orElse(""),
                 saved.endpoint().text(),
                 member,
                 status.map(EndpointStatus::version).orElse(""),

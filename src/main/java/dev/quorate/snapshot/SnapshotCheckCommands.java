@@ -36,7 +36,7 @@ record SnapshotCheckCommands(SnapshotFolder folder, Supplier<RestoreDrill> drill
                                   snapshot drill backup.db
                                 """)
                         .arguments(SnapshotCommands.FILE)
-                        .runs(this::drill));
+                        .runsUnlessDryRun(this::drill));
     }
 
     private void hash(Invocation line) {
@@ -45,6 +45,7 @@ record SnapshotCheckCommands(SnapshotFolder folder, Supplier<RestoreDrill> drill
     }
 
     private void drill(Invocation line) throws InterruptedException {
+
         RestoreDrillView result = drill.get().run(folder.existing(line.get(SnapshotCommands.FILE)), line::note);
         line.print(result);
         result.requirePassed();

@@ -5,7 +5,11 @@ import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.session.QuorateHome;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Copies a snapshot with its manifest. It passes through this machine, where it is verified. */
 record SnapshotCopier(QuorateHome home) {
@@ -19,7 +23,7 @@ record SnapshotCopier(QuorateHome home) {
         KeptSnapshot snapshot = source.snapshot();
         try (WorkDirectory work = WorkDirectory.in(home)) {
             Path file = source.storage().fetch(snapshot.name(), work.path());
-            String digest = verified(file, source.location());
+            String digest = verified(file, source.location(), "nothing was copied: choose another snapshot");
             Optional<String> present = target.sha256(snapshot.name());
             if (present.isEmpty()) {
                 target.store(file, snapshot.name());
@@ -37,8 +41,28 @@ record SnapshotCopier(QuorateHome home) {
         }
     }
 
+    /**
+     * Fetches and verifies the newest snapshot of each cluster that is to lose {@code expired} ones.
+     *
+     * @throws OperatorException if one is damaged
+     */
+    void verifyNewest(SnapshotStorage storage, List<KeptSnapshot> expired) throws InterruptedException {
+        Set<List<String>> clusters =
+                expired.stream().map(KeptSnapshot::origin).collect(Collectors.toCollection(HashSet::new));
+        for (KeptSnapshot snapshot : storage.newestFirst()) {
+            if (clusters.remove(snapshot.origin())) {
+                try (WorkDirectory work = WorkDirectory.in(home)) {
+                    verified(
+                            storage.fetch(snapshot.name(), work.path()),
+                            storage.location(snapshot.name()),
+                            "nothing was deleted: save a new snapshot first");
+                }
+            }
+        }
+    }
+
     /** Returns the digest of the snapshot. An error names the original at {@code location}, not its temporary copy. */
-    private static String verified(Path file, String location) {
+    private static String verified(Path file, String location, String hint) {
         try {
             SnapshotFile snapshot = new SnapshotFile(file);
             String digest = snapshot.checkedDigest();
@@ -46,12 +70,7 @@ record SnapshotCopier(QuorateHome home) {
             return digest;
         } catch (OperatorException e) {
             String what = e.failure().what().replace(file.toString(), location);
-            throw new OperatorException(
-                    new Failure(
-                            what,
-                            "nothing was copied: choose another snapshot",
-                            e.failure().exitCode()),
-                    e);
+            throw new OperatorException(new Failure(what, hint, e.failure().exitCode()), e);
         }
     }
 }

@@ -53,7 +53,6 @@ public final class SnapshotFolderCommands implements CommandGroup {
                                 other commands need only the name. MEMBER: is the directory of that member's schedule.
 
                                   snapshot list etcd1:
-                                  snapshot list ops@vault:/srv/etcd
                                   snapshot list rclone:s3:backups/prod
                                 """)
                         .arguments(DIRECTORY)
@@ -74,7 +73,8 @@ public final class SnapshotFolderCommands implements CommandGroup {
                         .runs(this::copy),
                 command("snapshot prune", "Deletes old snapshots, keeping the newest")
                         .details("""
-                                Shows which, and asks. Only files that snapshot save wrote with their manifest are deleted.
+                                Shows which, asks, and verifies the newest first. Files without a manifest stay, and so do
+                                snapshots with a higher revision than the newest, as after a loss of data.
 
                                   snapshot prune --keep 10 --within 7d
                                   snapshot prune rclone:s3:backups/prod --within 30d
@@ -122,6 +122,7 @@ public final class SnapshotFolderCommands implements CommandGroup {
             return;
         }
         new Confirmation(line).of(new Risk.Disruption("will delete " + names));
+        copier.verifyNewest(storage, expired);
         storage.deleteAll(expired);
         line.print(new KeptSnapshotsView(storage, expired));
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
  * Describes a snapshot and its cluster at the time it was saved. Stored as {@code FILE.json} next to the snapshot.
  *
  * @param cluster name of the context, else the first endpoint
+ * @param clusterId in hexadecimal; empty if unknown
  * @param member name of the member it was taken from; empty if unknown
  * @param etcdVersion of that member; empty if unknown
  * @param storageVersion empty before etcd 3.6
@@ -27,6 +28,7 @@ import java.util.Optional;
 record SnapshotManifest(
         Instant saved,
         String cluster,
+        String clusterId,
         String endpoint,
         String member,
         String etcdVersion,
@@ -50,6 +52,7 @@ record SnapshotManifest(
         return Tree.fields()
                 .put("saved", saved.toString())
                 .put("cluster", cluster)
+                .put("clusterId", clusterId)
                 .put("endpoint", endpoint)
                 .put("member", member)
                 .put("etcdVersion", etcdVersion)
@@ -72,6 +75,7 @@ record SnapshotManifest(
             return Optional.of(new SnapshotManifest(
                     Instant.parse(fields.path("saved").asText()),
                     fields.path("cluster").asText(),
+                    fields.path("clusterId").asText(),
                     fields.path("endpoint").asText(),
                     fields.path("member").asText(),
                     fields.path("etcdVersion").asText(),

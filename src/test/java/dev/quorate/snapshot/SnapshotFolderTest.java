@@ -1,7 +1,9 @@
 package dev.quorate.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.session.QuorateHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +55,30 @@ class SnapshotFolderTest {
         assertThat(directory.resolve("a9.db.json")).doesNotExist();
     }
 
+    @Test
+    void keepsThoseOfAnotherClusterOfTheSameNameAndThoseFromBeforeALossOfData() throws Exception {
+        save("new.db", "prod", 1, "a", 5);
+        save("old.db", "prod", 2, "a", 4);
+        save("before-loss.db", "prod", 3, "a", 900);
+        save("other.db", "prod", 4, "b", 3);
+
+        assertThat(expired(1, Duration.ZERO)).containsExactly("old.db");
+    }
+
+    @Test
+    void refusesToPruneIfTheNewestIsDamaged() throws Exception {
+        save("new.db", "prod", 1);
+        save("old.db", "prod", 2);
+        byte[] damaged = TinyDatabase.snapshot();
+        damaged[1600] ^= 1;
+        Files.write(directory.resolve("new.db"), damaged);
+        List<KeptSnapshot> expired = new Retention(1, Duration.ZERO).expired(list(), NOON);
+
+        assertThatThrownBy(() -> new SnapshotCopier(new QuorateHome(directory))
+                        .verifyNewest(new LocalStorage(directory), expired))
+                .hasMessageContaining("new.db was changed");
+    }
+
     private List<String> expired(int newest, Duration age) throws InterruptedException {
         return new Retention(newest, age)
                 .expired(list(), NOON).stream().map(KeptSnapshot::name).toList();
@@ -64,17 +90,22 @@ class SnapshotFolderTest {
 
     /** A snapshot that is so many days old. */
     private void save(String name, String cluster, int days) throws IOException {
+        save(name, cluster, days, "1", 2);
+    }
+
+    private void save(String name, String cluster, int days, String clusterId, long revision) throws IOException {
         Path file = Files.write(directory.resolve(name), TinyDatabase.snapshot());
         String sha256 = new SnapshotFile(file).checkedDigest();
         SnapshotManifest manifest = new SnapshotManifest(
                 NOON.minus(Duration.ofDays(days)),
                 cluster,
+                clusterId,
                 "e1",
                 "etcd1",
                 "3.5.30",
                 "3.5.0",
                 "",
-                2,
+                revision,
                 Files.size(file),
                 sha256,
                 false,

@@ -23,6 +23,20 @@ fail() { echo "$1" >&2 && exit 1; }
 ask() { "$programs/etcdctl" --endpoints "$endpoint" --cacert "$authority" --cert "$certificate" --key "$key" --dial-timeout 20s "$@"; }
 field() { printf '%s\n' "$2" | sed -n "s/^\"$1\" : //p" | tr -d '"'; }
 
+# Keeps the snapshot $name even if the clock was set back, and $1 others. One with a higher revision than the member has now
+# stays too: the cluster has lost data since, and it may be the last copy.
+prune() {
+    step="delete old snapshots"
+    printf '%s\n' "$cluster-$member"-????????T??????Z.db | grep -vxF -- "$name" | sort -r | tail -n "+$(($1 + 1))" | while read -r old; do
+        [ -e "./$old.json" ] || continue
+        if [ "$(sed -n 's/.*"revision":\([0-9]*\).*/\1/p' "./$old.json")" -gt "$(field Revision "$state")" ]; then
+            echo "keeping $old: its revision is higher than that of the cluster"
+        elif [ $(($(date +%s) - $(stat -c %Y "./$old"))) -ge "$within" ]; then
+            rm -- "$old" "$old.json"
+        fi
+    done
+}
+
 step="prepare $directory"
 mkdir -p "${result%/*}"
 exec 2>"$result.log"
@@ -40,12 +54,15 @@ alarms=$(ask alarm list --command-timeout 20s | sed -n 's/.*alarm:\([A-Z]*\).*/"
 auth=$(ask auth status 2>/dev/null | sed -n 's/^Authentication Status: //p')
 [ -n "$auth" ] || auth=${ETCDCTL_USER:+true}
 
+saved=$(date -u +%Y-%m-%dT%H:%M:%SZ)
+name=$cluster-$member-$(echo "$saved" | tr -d :-).db
+# Makes room if the number to keep was lowered.
+prune "$keep"
+
 # The member may use the same disk. It needs room to defragment, and for its write-ahead log.
 step="save the snapshot"
 needed=$(($(field DBSize "$state") / 512 + 262144))
 [ "$(df -Pk . | awk 'NR == 2 { print $4 }')" -ge "$needed" ] || fail "less than $((needed / 1024)) MiB are free in $directory"
-saved=$(date -u +%Y-%m-%dT%H:%M:%SZ)
-name=$cluster-$member-$(echo "$saved" | tr -d :-).db
 ask snapshot save "$draft" >&2
 
 step="verify the snapshot"
@@ -58,22 +75,18 @@ sha256=$(head -c -32 "$draft" | sha256sum | cut -d' ' -f1)
 step="write the manifest"
 cat >"./$name.json" <<END
 {"saved":"$saved","cluster":"$cluster","endpoint":"$endpoint","member":"$member",
-"etcdVersion":"$(field Version "$state")","storageVersion":"$(field Version "$contents")",
+"clusterId":"$(printf %x "$(field ClusterID "$state")")","etcdVersion":"$(field Version "$state")","storageVersion":"$(field Version "$contents")",
 "revision":$(field Revision "$contents"),"size":$(stat -c %s "$draft"),"sha256":"$sha256",
 "auth":${auth:-false},"alarms":[$alarms]}
 END
 mv "$draft" "./$name"
 sync "./$name" "./$name.json" .
 
-# The new snapshot always stays, even if the clock was set back.
-step="delete old snapshots"
-printf '%s\n' "$cluster-$member"-????????T??????Z.db | grep -vxF -- "$name" | sort -r | tail -n "+$keep" | while read -r old; do
-    if [ -e "./$old.json" ] && [ $(($(date +%s) - $(stat -c %Y "./$old"))) -ge "$within" ]; then rm -- "$old" "$old.json"; fi
-done
+prune $((keep - 1))
 
+# Also uploads those that an earlier run could not.
 step="upload to $upload"
 if [ -n "$upload" ]; then
     command -v rclone >/dev/null || fail "rclone is not installed on the host"
-    rclone copy --no-traverse -- "./$name" "$upload"
-    rclone copy --no-traverse -- "./$name.json" "$upload"
+    rclone copy --max-depth 1 --size-only --include "$cluster-$member-????????T??????Z.db*" -- . "$upload"
 fi
