@@ -18,6 +18,11 @@ public record EtcdSpec(
     /** Where the programs come from. */
     public sealed interface Source {
 
+        /** Where its programs are on a host unless the cluster file says otherwise. */
+        default Path usualDirectory() {
+            return this instanceof Package ? Path.of("/usr/bin") : DEFAULT.directory();
+        }
+
         /** The release of the given version, with its checksum verified. */
         record Release() implements Source {}
 

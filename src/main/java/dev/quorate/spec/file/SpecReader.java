@@ -112,10 +112,11 @@ final class SpecReader {
                     "write etcd: {version: " + Advisories.known().recommended().getFirst()
                             + "}, or the version that the members run");
         }
+        Source source = source(section);
         EtcdSpec etcd = new EtcdSpec(
                 section.value("version", EtcdVersion::parse, "write all three numbers, such as 3.5.30", base.version()),
-                source(section),
-                section.value("directory", Words::absolutePath, Words.ABSOLUTE_PATH, base.directory()),
+                source,
+                section.value("directory", Words::absolutePath, Words.ABSOLUTE_PATH, source.usualDirectory()),
                 section.value("owner", Words::owner, "write user:group, such as root:root", base.owner()),
                 section.value("mode", Words::mode, "write an octal mode such as 0755", base.mode()),
                 words(section, "programs", PROGRAM, "name files in it, such as etcd", base.programs()));

@@ -105,7 +105,7 @@ public final class SpecWriter {
         if (etcd.source() instanceof Source.Package named) {
             lines.set("packages", YamlWriter.of(named.names()));
         }
-        return lines.word("directory", etcd.directory(), base.directory(), "where they are on the host")
+        return lines.word("directory", etcd.directory(), etcd.source().usualDirectory(), "where they are on the host")
                 .word("owner", etcd.owner(), base.owner(), "")
                 .setting("mode", mode(etcd.mode()), mode(base.mode()), "")
                 .words("programs", etcd.programs(), base.programs(), "");

@@ -20,7 +20,7 @@ etcd:
   version: 3.5.16
   source: package                               # release, package, present, or a path on this machine
   packages: [etcd-server, etcd-client]
-  directory: /usr/bin                           # where they are on the host
+  # directory: /usr/bin                         # where they are on the host
   # owner: root:root
   # mode: "0755"
   programs: [etcd, etcdctl]
