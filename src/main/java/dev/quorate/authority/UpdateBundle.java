@@ -33,7 +33,7 @@ record UpdateBundle(Exports exports, ClientBundle bundle, BooleanSupplier outdat
             return StepState.done(
                     "",
                     List.of(
-                            "%s has a passphrase or changed permissions, and is not updated: export it again with 'pki export'"
+                            "%s has a passphrase or was changed since, and is not updated: export it again with 'pki export'"
                                     .formatted(bundle.target())));
         }
         return !outdated.getAsBoolean() && exports.isCurrent(bundle)

@@ -46,10 +46,23 @@ public final class Exports {
         return text(rotation.trustsFormer() ? rotation.trusted() : store.authorityFile());
     }
 
-    /** Whether {@code bundle} can be written again as it is: it needs no passphrase, and nobody changed who may read it. */
+    /**
+     * Whether {@code bundle} can be written again as it is: it needs no passphrase, nobody changed who may read it, and it still has a certificate
+     * of this store.
+     */
     public boolean canUpdate(ClientBundle bundle) {
         return bundle.format() != ClientBundle.Format.PKCS12
-                && all(bundle, file -> file.keepsAccess(Files.getOwner(store.directory())));
+                && all(bundle, file -> file.keepsAccess(Files.getOwner(store.directory())))
+                && isOwn(files(bundle).getLast().file());
+    }
+
+    private boolean isOwn(Path certificate) {
+        return Files.notExists(certificate)
+                || PemFiles.chain(bytes(text(certificate)))
+                        .map(chain -> chain.leaf().serialText())
+                        .filter(serial -> store.entries().stream()
+                                .anyMatch(entry -> serial.equals(entry.fields().get("serial"))))
+                        .isPresent();
     }
 
     /** Whether {@code bundle} has the present certificate and authorities. Requires {@link #canUpdate}. */
