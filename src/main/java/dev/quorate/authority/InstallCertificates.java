@@ -22,7 +22,7 @@ record InstallCertificates(RestartRules rules) implements ClusterOperation {
         CertificateInstallation installation =
                 CertificateInstallation.ofAll(cluster, cluster.pki().authorityFile(), Set::of);
         return List.of(
-                cluster.checkAuthority().onlyIf(!rules.outage()),
+                cluster.checkAuthority(),
                 installation.distribute(),
                 installation.record(),
                 installation.start(),

@@ -10,6 +10,7 @@ import dev.quorate.operation.ObsoleteRules;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.operation.PlanOptions;
 import dev.quorate.operation.SnapshotTaker;
+import dev.quorate.pki.store.PkiStore;
 import dev.quorate.plan.Deferred;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
@@ -70,7 +71,11 @@ record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions opt
                 .toList());
         ClusterStages others = new ClusterStages(staying, options);
         return Stage.sequence(
-                List.of(staying.checkAuthority(), checkSupplied(joining).onlyIf(leaves)),
+                List.of(
+                        stages.importAuthority(),
+                        staying.checkAuthority(),
+                        stages.issueCertificates().onlyIf(leaves && signsElsewhere(cluster.pki())),
+                        checkSupplied(joining).onlyIf(leaves)),
                 leaves ? leave(cluster) : List.of(),
                 List.of(
                         ObsoleteRules.afterLeaving(old, staying),
@@ -84,6 +89,16 @@ record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions opt
                         others.configureFirewalls(),
                         others.writeProfiles()),
                 afterLeaving(cluster, stages.joinMembers()));
+    }
+
+    /** Then certificates are requested and signed before the member leaves, as that can take days. */
+    private static boolean signsElsewhere(PkiStore store) {
+        return store.hasAuthority() && !store.signsHere();
+    }
+
+    @Override
+    public void begin(KnownCluster cluster) {
+        cluster.unlockAuthority(options.passphrases());
     }
 
     /** Checks what the plan cannot install while the member is still in the cluster. */
@@ -101,7 +116,6 @@ record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions opt
 
     private static List<Stage> install(ClusterStages stages) {
         return List.of(
-                stages.importAuthority(),
                 stages.issueCertificates(),
                 stages.fetchEtcd(),
                 stages.installEtcd(),

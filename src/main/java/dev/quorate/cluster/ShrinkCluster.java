@@ -59,11 +59,15 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
         OperationContext smaller = cluster.with(without);
         OperationContext staying = smaller.only(smaller.current());
         ClusterStages stages = new ClusterStages(staying, options);
+        boolean reissues = sharesNames(cluster.spec())
+                && !staying.keepsCertificates()
+                && cluster.pki().hasAuthority()
+                && cluster.pki().signsHere();
         return Stage.sequence(
+                List.of(staying.checkAuthority().onlyIf(reissues)),
                 leaving.leavingTheHost(),
-                sharesNames(cluster.spec()) && !staying.keepsCertificates()
+                reissues
                         ? List.of(
-                                staying.checkAuthority(),
                                 stages.issueCertificates(),
                                 stages.distributeCertificates(),
                                 stages.recordInstallations())
@@ -77,5 +81,12 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
     @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Loss(member.name() + " leaves the cluster for good; its data is moved aside", member.name());
+    }
+
+    @Override
+    public void begin(KnownCluster cluster) {
+        if (sharesNames(cluster.spec()) && cluster.spec().members().size() > 1) {
+            cluster.with(text -> text.withoutMember(member.name())).unlockAuthority(options.passphrases());
+        }
     }
 }

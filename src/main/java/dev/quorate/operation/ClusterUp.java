@@ -43,10 +43,10 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
         return Stage.sequence(
                 List.of(
                         stages.checkHosts(),
-                        cluster.checkAuthority().onlyIf(!options.outage()),
                         stages.parkLeftovers(),
                         stages.parkFormerData(),
                         stages.importAuthority(),
+                        cluster.checkAuthority().onlyIf(cluster.spec().service().onHosts() || !options.outage()),
                         stages.issueCertificates(),
                         stages.fetchEtcd(),
                         stages.installEtcd(),

@@ -7,12 +7,14 @@ import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.remote.Host;
 import dev.quorate.session.QuorateHome;
+import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.MemberSettings.State;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.file.ClusterDocument;
 import dev.quorate.spec.file.ClusterFile;
 import dev.quorate.spec.file.ClusterText;
+import dev.quorate.x509.PassphraseSource;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.util.LinkedHashSet;
@@ -124,6 +126,19 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterHo
     /** The cluster's certificates and keys on this machine. */
     public PkiStore pki(Clock clock) {
         return PkiStore.at(home.pki(), clock);
+    }
+
+    /**
+     * Opens the key of the CA if certificates are to be issued with it, so that a wrong passphrase is found before any change.
+     */
+    public void unlockAuthority(PassphraseSource passphrases) {
+        PkiStore store = pki(Clock.systemUTC());
+        if (store.hasAuthority()
+                && store.signsHere()
+                && !store.missing(new ClusterCertificates(spec).plan().requests())
+                        .isEmpty()) {
+            store.authority(passphrases);
+        }
     }
 
     /** Returns {@code names}, which must all be members, or all members if {@code names} is empty. */

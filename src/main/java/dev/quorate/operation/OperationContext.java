@@ -178,8 +178,9 @@ public record OperationContext(
 
     /** Checks that the members trust the CA of this machine. Left out until there are both. */
     public Stage checkAuthority() {
+        boolean imported = spec().certificates().authority().source().isPresent() && !keepsCertificates();
         return Stage.of(new CheckAuthority(spec().name(), current(), pki(), tools.clock()))
-                .onlyIf(!cluster.isNew() && pki().hasAuthority());
+                .onlyIf(!cluster.isNew() && (pki().hasAuthority() || imported));
     }
 
     /** Waits until the current members are healthy. */

@@ -36,6 +36,9 @@ public record CheckAuthority(String cluster, List<NodeLayout> members, PkiStore 
 
     @Override
     public StepState inspect() throws InterruptedException {
+        if (!store.hasAuthority()) {
+            return StepState.unknownUntil("import CA");
+        }
         List<String> foreign = new ParallelWork(HOSTS_AT_ONCE)
                         .all(
                                 members,
