@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -49,12 +50,18 @@ class PausedChangeIT {
     @Test
     void aPausedRestartHoldsOtherChangesBackAndIsContinuedElsewhere() {
         Program.Result paused = restart(() -> run(second, "cluster pause lab"));
-        Program.Result other = run(first, "pki rotate-ca lab --yes");
+        List<Program.Result> others = Stream.of(
+                        "pki rotate-ca lab --yes",
+                        RESTART + " --member etcd1",
+                        "cluster grow etcd4=127.0.0.4 lab --yes")
+                .map(line -> run(first, line))
+                .toList();
         Program.Result resumed = run(second, "cluster resume lab --yes");
 
         assertStopped(paused, "paused by");
-        assertThat(other.error())
-                .anyMatch(line -> line.contains("'cluster restart' is not finished: it was paused by"));
+        assertThat(others)
+                .allSatisfy(other -> assertThat(other.error())
+                        .anyMatch(line -> line.contains("'cluster restart' is not finished: it was paused by")));
         assertThat(first.resolve("clusters/lab/pki/next")).doesNotExist();
         assertThat(restarted(resumed)).hasSize(2).doesNotContainAnyElementsOf(restarted(paused));
         assertNothingToResume();
@@ -71,11 +78,11 @@ class PausedChangeIT {
     }
 
     @Test
-    void aSecondConsoleIsRefusedAnotherChangeButCanTakeThisOneOver() {
+    void aSecondConsoleIsRefusedUnlessItAsksToTakeOver() {
         List<Program.Result> others = new ArrayList<>();
 
         Program.Result taken = restart(() -> {
-            others.add(run(second, "pki rotate-ca lab --yes"));
+            others.add(run(second, RESTART));
             others.add(run(second, "cluster resume lab --yes"));
         });
 

@@ -8,6 +8,7 @@ import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.RollingChange;
 import dev.quorate.provision.step.member.RestartRules;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ public record AuthorityFeature(SharedServices shared) implements Feature {
 
     private void install(Invocation line) throws Exception {
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
+        RollingChange.requireNone(shared.operations(), choice.current());
         InstallCertificates install = new InstallCertificates(RestartRules.USUAL);
         new IssueForAdopted(install.name(), shared, shared.passphrases().once(line))
                 .runIfNeeded(line, choice.current());

@@ -8,6 +8,8 @@ import dev.quorate.command.Effect;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueType;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
@@ -73,7 +75,7 @@ final class RotationCommands implements CommandGroup {
 
     void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
         AuthorityRotation rotation = new AuthorityRotation(cluster.pki(shared.clock()), shared.clock());
-        rotation.requireSigner();
+        requirePossible(rotation, order);
         new IssueForAdopted(order.title(), shared, shared.passphrases().once(line)).runIfNeeded(line, cluster);
         RollingChange change = new RollingChange(shared.operations(), order);
         List<ClusterOperation> steps = steps(line, rotation, order);
@@ -103,5 +105,16 @@ final class RotationCommands implements CommandGroup {
             throw new BadValueException("not 1, 2 or 3");
         }
         return Integer.parseInt(word);
+    }
+
+    /** Resuming never starts a rotation of its own. */
+    private static void requirePossible(AuthorityRotation rotation, ChangeOrder order) {
+        rotation.requireSigner();
+        if (order.resumed() && !rotation.isOpen()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "this machine has no unfinished rotation of the CA",
+                    "copy the cluster's pki folder from the machine that started it; if it is finished, run 'cluster abort'");
+        }
     }
 }

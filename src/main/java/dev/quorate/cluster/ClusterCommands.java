@@ -165,12 +165,12 @@ public final class ClusterCommands implements CommandGroup {
 
     /** @throws OperatorException if {@code order} was given for another cluster file, whose changes this one would undo */
     void apply(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
-        if (!order.equals(orderOf(cluster))) {
+        if (!order.isSameAs(orderOf(cluster))) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "'cluster up' was started with another cluster file than "
                             + cluster.document().file(),
-                    "name that file with --file; or run 'cluster up' to apply this one");
+                    "name that file with --file; or run 'cluster abort', then 'cluster up' to apply this one");
         }
         new RollingChange(operations.get(), order).run(line, cluster, new ClusterUp(options(line), this::arrive), true);
     }

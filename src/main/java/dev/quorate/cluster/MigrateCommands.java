@@ -13,6 +13,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.PlanOptions;
+import dev.quorate.operation.RollingChange;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.spec.NodeSpec;
@@ -84,6 +85,7 @@ final class MigrateCommands implements CommandGroup {
 
     private void move(Invocation line, MemberMigration migration, String member, PlanOptions options) throws Exception {
         KnownCluster before = changes.choice().cluster(line, name(line));
+        RollingChange.requireNone(changes.operations().get(), before);
         KnownCluster moved = migration.to(before, member);
         NodeSpec wanted = moved.member(member);
         line.note("%s moves to %s".formatted(member, wanted.address()));

@@ -12,6 +12,7 @@ import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterUp;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.PlanOptions;
+import dev.quorate.operation.RollingChange;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.spec.NodeSpec;
@@ -108,6 +109,7 @@ final class ResizeCommands implements CommandGroup {
         KnownCluster larger = cluster.spec().member(member.name()).equals(Optional.of(member))
                 ? cluster
                 : cluster.with(text -> text.withMember(member));
+        RollingChange.requireNone(changes.operations().get(), cluster);
         changes.operations().get().run(line, larger, new ClusterUp(changes.options(line)));
         changes.updateConnection(line, larger);
     }

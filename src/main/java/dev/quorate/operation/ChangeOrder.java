@@ -5,14 +5,16 @@ import dev.quorate.command.Values;
 import dev.quorate.provision.step.member.RestartRules;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What the operator asked for in a rolling change: enough for any console to continue it.
  *
  * @param arguments words without blanks; each {@link Kind} says which
  * @param soak how long the cluster must be stable after each member
+ * @param resumed whether it was read from the hosts, not typed
  */
-public record ChangeOrder(Kind kind, List<String> arguments, Duration soak) {
+public record ChangeOrder(Kind kind, List<String> arguments, Duration soak, boolean resumed) {
 
     /** The commands that change one member after another. */
     public enum Kind {
@@ -42,6 +44,15 @@ public record ChangeOrder(Kind kind, List<String> arguments, Duration soak) {
 
     public ChangeOrder {
         arguments = List.copyOf(arguments);
+    }
+
+    public ChangeOrder(Kind kind, List<String> arguments, Duration soak) {
+        this(kind, arguments, soak, false);
+    }
+
+    /** Whether both lead to the same result, at whatever pace. */
+    public boolean isSameAs(ChangeOrder other) {
+        return kind == other.kind && Set.copyOf(arguments).equals(Set.copyOf(other.arguments));
     }
 
     /** For messages: {@code cluster upgrade 3.6.16}. */

@@ -1,5 +1,7 @@
 package dev.quorate.operation;
 
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,11 +35,30 @@ public record ChangeRecord(ChangeOrder order, State state, String run, String co
             ChangeOrder order = new ChangeOrder(
                     ChangeOrder.Kind.valueOf(found.group(1)),
                     List.of(found.group(2).split(" ")),
-                    Duration.ofMillis(Long.parseLong(found.group(3))));
+                    Duration.ofMillis(Long.parseLong(found.group(3))),
+                    true);
             return Optional.of(new ChangeRecord(order, State.valueOf(found.group(4)), found.group(5), found.group(6)));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /** A change from the folder of {@code own} console does not count: the lock there keeps two from running. */
+    boolean mayRunBesides(String own) {
+        return state == State.RUNNING && !console.equals(own);
+    }
+
+    /** Whether it keeps {@code own} console from starting another change. */
+    boolean holdsBack(String own) {
+        return state == State.PAUSED || mayRunBesides(own);
+    }
+
+    Failure refusal(String cluster) {
+        return new Failure(
+                "'%s' is not finished: it was %s by %s"
+                        .formatted(order.title(), state == State.PAUSED ? "paused" : "started", console),
+                "finish it with 'cluster resume %1$s', or end it with 'cluster abort %1$s'".formatted(cluster),
+                ExitCode.ERROR);
     }
 
     String text() {

@@ -9,6 +9,7 @@ import dev.quorate.plan.StepGate;
 import dev.quorate.provision.node.Node;
 import dev.quorate.provision.step.member.RestartMember;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -53,11 +54,29 @@ public final class RollingChange {
         }
     }
 
+    /**
+     * For changes that are not repairs, and so can wait.
+     *
+     * @throws OperatorException if a rolling change is paused, or may be running on another machine
+     */
+    public static void requireNone(OperationRunner operations, KnownCluster cluster) throws InterruptedException {
+        if (cluster.isNew()) {
+            return;
+        }
+        Optional<ChangeRecord> open = operations.withRecords(cluster, records -> {
+            String console = records.console();
+            return records.open().filter(change -> change.holdsBack(console));
+        });
+        if (open.isPresent()) {
+            throw new OperatorException(open.get().refusal(cluster.spec().name()));
+        }
+    }
+
     /** A run that had nothing left to do also ends the interrupted one that it repeats. */
     private boolean finish(ChangeRecords records) throws InterruptedException {
         boolean own = records.read().stream()
                 .anyMatch(copy -> recorded.isEmpty()
-                        ? copy.order().title().equals(order.title())
+                        ? copy.order().isSameAs(order)
                         : copy.run().equals(run));
         if (own) {
             records.delete();
@@ -115,19 +134,16 @@ public final class RollingChange {
                             .collect(Collectors.toSet());
         }
 
-        /** A change from this console's own folder is known to have ended, because this console holds the lock. */
+        /**
+         * Only the same order continues a change, so that a console that still runs works on the member that this one begins with.
+         * One that may still run elsewhere is taken over only on request.
+         */
         private void takeOver(ChangeRecord other, String console) {
-            boolean paused = other.state() == ChangeRecord.State.PAUSED;
-            boolean elsewhere = !paused && !other.console().equals(console);
-            if (other.order().kind() != order.kind() && (paused || elsewhere)) {
-                throw new Stop(new Failure(
-                        "'%s' is not finished: it was %s by %s"
-                                .formatted(other.order().title(), paused ? "paused" : "started", other.console()),
-                        "finish it with 'cluster resume %1$s', or end it with 'cluster abort %1$s'"
-                                .formatted(cluster.spec().name()),
-                        ExitCode.ERROR));
+            boolean continues = other.order().isSameAs(order) && (order.resumed() || !other.mayRunBesides(console));
+            if (other.holdsBack(console) && !continues) {
+                throw new Stop(other.refusal(cluster.spec().name()));
             }
-            if (elsewhere) {
+            if (other.mayRunBesides(console)) {
                 line.note("taking over from %s; if that console still runs, it stops before the next member"
                         .formatted(other.console()));
             }
