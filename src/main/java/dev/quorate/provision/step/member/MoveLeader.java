@@ -47,9 +47,11 @@ public record MoveLeader(String member, RunningCluster cluster) implements Step 
         return endpoint(state, member);
     }
 
-    /** The endpoint of {@code member}, if it is the leader. */
+    /** The endpoint of {@code member}, if it is the leader and answers. The others name a dead leader until they elect one. */
     private static Optional<Endpoint> endpoint(ClusterState state, String member) {
-        return state.leader().filter(leader -> isCalled(leader, member)).flatMap(MemberState::endpoint);
+        return state.leader()
+                .filter(leader -> isCalled(leader, member) && leader.status().isPresent())
+                .flatMap(MemberState::endpoint);
     }
 
     /** Moves the leadership away from {@code member}. Does nothing if it is not the leader, or if no other member can lead. */
