@@ -6,6 +6,7 @@ import dev.quorate.check.CheckFeature;
 import dev.quorate.cluster.ClusterFeature;
 import dev.quorate.context.ContextFeature;
 import dev.quorate.doctor.DoctorFeature;
+import dev.quorate.drill.DrillFeature;
 import dev.quorate.etcd.grpc.JetcdClients;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
@@ -83,7 +84,8 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new AuthorityFeature(shared),
                 new HostsFeature(shared),
                 new TimelineFeature(shared),
-                new SandboxFeature(shared));
+                new SandboxFeature(shared),
+                new DrillFeature(shared, snapshots::save, UpgradeFeature::withVersion));
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.quorate.health.SizeLog;
 import dev.quorate.operation.ApiOperationRunner;
 import dev.quorate.operation.ClusterHosts;
 import dev.quorate.operation.LocalClusterHosts;
+import dev.quorate.operation.LostHosts;
 import dev.quorate.operation.OperationRunner;
 import dev.quorate.operation.OperationTools;
 import dev.quorate.operation.SshClusterHosts;
@@ -56,8 +57,8 @@ public final class SharedServices implements AutoCloseable {
     private final Lazy<LocalHost> thisMachine =
             new Lazy<>(() -> new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real())));
     private final Lazy<SshHosts> sshHosts;
-    private final Lazy<ClusterHosts> clusterHosts = new Lazy<>(this::makeClusterHosts);
-    private final Lazy<OperationRunner> operations = new Lazy<>(this::makeOperations);
+    private final Lazy<ClusterHosts> clusterHosts = new Lazy<>(() -> new LostHosts(home(), makeClusterHosts()));
+    private final Lazy<OperationRunner> operations = new Lazy<>(() -> makeOperations(clusterHosts()));
     private final Lazy<Passphrases> passphrases = new Lazy<>(this::makePassphrases);
 
     /**
@@ -90,9 +91,9 @@ public final class SharedServices implements AutoCloseable {
         return new LocalClusterHosts(home(), Sleeper.real(), new SshClusterHosts(sshHosts));
     }
 
-    private OperationRunner makeOperations() {
+    private OperationRunner makeOperations(ClusterHosts hosts) {
         return new OperationRunner(
-                clusterHosts(),
+hosts,
                 operationTools(),
                 auditor(),
                 new SessionConnection(clusterContexts(), sessions(), connections()));
@@ -190,6 +191,11 @@ public final class SharedServices implements AutoCloseable {
     /** Runs changes to clusters. */
     public OperationRunner operations() {
         return operations.get();
+    }
+
+    /** Like {@link #operations}, but also connects to the hosts that are lost in a drill. */
+    public OperationRunner operationsOnLostHosts() {
+        return makeOperations(makeClusterHosts());
     }
 
     /** Runs changes that need only the endpoints of the session's cluster. */

@@ -20,6 +20,16 @@ public record ClusterHome(Path directory) {
         return directory.resolve("members");
     }
 
+    /** Contains the files of the drill that is running; missing if there is none. */
+    public Path drill() {
+        return directory.resolve("drill");
+    }
+
+    /** Records the addresses of the hosts that are lost in a drill, one per line. */
+    public Path lostHosts() {
+        return drill().resolve("lost-hosts");
+    }
+
     /** The lock file, held by the console that is changing the cluster. */
     Path lock() {
         return directory.resolve("lock");

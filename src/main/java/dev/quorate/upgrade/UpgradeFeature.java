@@ -2,6 +2,7 @@ package dev.quorate.upgrade;
 
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.Invocation;
+import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.ChangeOrder;
@@ -12,6 +13,11 @@ import java.util.List;
 
 /** Commands that upgrade and downgrade a running cluster. */
 public record UpgradeFeature(SharedServices shared, SnapshotTaker snapshots) implements Feature {
+
+    /** Returns {@code cluster} with another version of etcd in its file, only in memory. */
+    public static KnownCluster withVersion(KnownCluster cluster, EtcdVersion version) {
+        return new VersionedFile(cluster).with(version);
+    }
 
     @Override
     public List<CommandGroup> commands() {

@@ -1,0 +1,33 @@
+package dev.quorate.drill;
+
+import dev.quorate.plan.Step;
+import dev.quorate.plan.StepState;
+import dev.quorate.time.Polling;
+
+/**
+ * Checks something that a drill needs.
+ *
+ * @param reason what is wrong if it is not {@code met}
+ */
+record CheckRequirement(String target, Polling.Condition met, String reason, String remedy) implements Step {
+
+    @Override
+    public String title() {
+        return "check requirements";
+    }
+
+    @Override
+    public boolean changes() {
+        return false;
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        return met.holds() ? StepState.done() : StepState.blocked(reason, remedy);
+    }
+
+    @Override
+    public void apply() {
+        throw new IllegalStateException("a check has nothing to apply");
+    }
+}

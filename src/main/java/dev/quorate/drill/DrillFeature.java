@@ -1,0 +1,30 @@
+package dev.quorate.drill;
+
+import dev.quorate.command.CommandGroup;
+import dev.quorate.etcd.EtcdVersion;
+import dev.quorate.feature.Feature;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.operation.ClusterChoice;
+import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.SnapshotTaker;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/**
+ * Commands that break a cluster for practice.
+ *
+ * @param withVersion returns a cluster with another version of etcd, only in memory
+ */
+public record DrillFeature(
+        SharedServices shared, SnapshotTaker snapshots, BiFunction<KnownCluster, EtcdVersion, KnownCluster> withVersion)
+        implements Feature {
+
+    @Override
+    public List<CommandGroup> commands() {
+        return List.of(new DrillCommands(
+                new ClusterChoice(shared.home(), shared.sessions()),
+                () -> new DrillRunner(shared.operationsOnLostHosts(), shared.clients(), shared.clock()),
+                line -> new DrillTools(
+                        snapshots, withVersion, shared.passphrases().once(line))));
+    }
+}

@@ -1,0 +1,40 @@
+package dev.quorate.drill;
+
+import dev.quorate.concurrent.Lazy;
+import dev.quorate.plan.Stage;
+import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.spec.ClusterCertificates;
+import dev.quorate.x509.AuthorityRequest;
+import dev.quorate.x509.CertificateAuthority;
+import dev.quorate.x509.Subject;
+import java.util.List;
+
+/** A CA is rotated in the wrong order: members trust only the new one, while all certificates are still of the old one. */
+record WrongAuthority() implements Disaster {
+
+    @Override
+    public List<Stage> cause(DrillContext drill) {
+        AuthorityRequest request = AuthorityRequest.of(Subject.parse("/CN=Quorate drill CA"));
+        Lazy<String> authority = new Lazy<>(() -> CertificateAuthority.create(
+                        request, drill.cluster().tools().clock())
+                .certificate()
+                .pem());
+        return List.of(
+                drill.onVictims(member -> DrillStep.once(
+                        "replace trusted CA",
+                        member.member().name(),
+                        "the old file is kept next to it",
+                        () -> trusted(member).replace(authority.get()))),
+                drill.crashVictims(),
+                drill.startVictims());
+    }
+
+    @Override
+    public List<Stage> undo(DrillContext drill) {
+        return List.of(drill.onVictims(member -> trusted(member).restore()));
+    }
+
+    private static ReplacedFile trusted(NodeLayout member) {
+        return new ReplacedFile(member, new ClusterCertificates(member.spec()).authority());
+    }
+}
