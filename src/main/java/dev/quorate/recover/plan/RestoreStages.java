@@ -130,6 +130,7 @@ final class RestoreStages {
     private List<Stage> finish() {
         return List.of(
                 Stage.of(keep("record new cluster", record.afterVerification())),
+                stages.installTools(),
                 Stage.parallel(nodes, node -> new ClearRemains(node, record.mark(), record.verified())));
     }
 
