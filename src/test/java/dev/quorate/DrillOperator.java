@@ -1,0 +1,252 @@
+package dev.quorate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.Program.Result;
+import dev.quorate.output.Quoting;
+import dev.quorate.spec.ClusterSpec;
+import dev.quorate.spec.MemberUrls;
+import dev.quorate.spec.NodeSpec;
+import dev.quorate.spec.file.ClusterFile;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.Shell;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Does drills as an operator who types what {@code recover} recommends, and verifies the outcome with etcdctl. */
+final class DrillOperator {
+
+    private static final int MOST_REPAIRS = 3;
+    private static final String UPGRADE = "upgrade-stopped";
+    private static final String PASSWORD = "a new password";
+    private static final Set<String> FROM_SNAPSHOT = Set.of("all-lost", "snapshot-damaged");
+
+    private final Path home;
+    private final String cluster;
+    private final List<String> addresses;
+    private final Program program;
+
+    /** @param addresses of all hosts; those that the cluster does not use are spares */
+    DrillOperator(Path home, String cluster, List<String> addresses) {
+        this.home = home;
+        this.cluster = cluster;
+        this.addresses = addresses;
+        this.program = new Program(home).with("NEW_PASSWORD", PASSWORD);
+        for (String variable : List.of("HOME", "PATH", "QUORATE_CACHE")) {
+            Optional.ofNullable(System.getenv(variable)).ifPresent(value -> program.with(variable, value));
+        }
+    }
+
+    /** Builds the cluster on the first three hosts. {@code settings} are lines of its file. */
+    void create(String version, String settings) throws IOException {
+        Path file = Files.writeString(home.resolve("first.yaml"), """
+                name: %s
+                token: drills
+                members:
+                  - name: etcd1
+                    address: %s
+                  - name: etcd2
+                    address: %s
+                  - name: etcd3
+                    address: %s
+                etcd:
+                  version: %s
+                  source: %s
+                %s
+                """.formatted(
+                        cluster,
+                        addresses.get(0),
+                        addresses.get(1),
+                        addresses.get(2),
+                        version,
+                        EtcdBinaries.etcd(version).getParent(),
+                        settings));
+        Result up = program.run("cluster", "up", "--file", file.toString(), "--yes");
+        assertThat(up.status()).as("%s", up).isZero();
+    }
+
+    /** The names that {@code drill list} shows. The upgrade is last, so that all others run with the first version. */
+    List<String> drills() {
+        List<String> names = json(run("drill list -w json").output()).findValuesAsText("name");
+        assertThat(names).hasSize(15);
+        return names.stream().sorted(Comparator.comparing(UPGRADE::equals)).toList();
+    }
+
+    Result attempt(String line) {
+        return program.run("--cluster", cluster, "-c", line);
+    }
+
+    Result run(String line) {
+        Result result = attempt(line);
+        assertThat(result.status()).as("%s: %s", line, result).isZero();
+        return result;
+    }
+
+    Path directory() {
+        return home.resolve("clusters").resolve(cluster);
+    }
+
+    private ClusterSpec spec() {
+        return ClusterFile.load(directory().resolve("cluster.yaml"));
+    }
+
+    /** Starts {@code drill}, repairs the cluster and ends the drill. Prints the time from the disaster to healthy. */
+    void pass(String drill) {
+        prepare(drill);
+        String witness = start(drill);
+        try {
+            assertThat(json(attempt("drill check -w json").output())
+                            .get("passed")
+                            .asBoolean())
+                    .as("passed without a repair")
+                    .isFalse();
+            List<String> typed = repair(drill);
+            JsonNode outcome = json(run("drill check --wait 60s -w json").output());
+            verify(login(drill), witness, FROM_SNAPSHOT.contains(drill) ? 100 : 200);
+            System.out.printf(
+                    "%s on %s: healthy after %d s, by %s%n",
+                    drill,
+                    spec().etcd().version(),
+                    outcome.get("seconds_to_healthy").asLong(),
+                    typed);
+        } catch (AssertionError | RuntimeException e) {
+            attempt("drill end --yes"); // the next drill needs the cluster
+            throw e;
+        }
+        end(witness);
+    }
+
+    /** Starts {@code drill} and ends it without a repair: the cluster must be the same as before. */
+    void giveUp(String drill) {
+        prepare(drill);
+        Set<String> before = identity();
+        end(start(drill));
+        assertThat(identity()).isEqualTo(before);
+    }
+
+    /** The newest version can only be the goal of an upgrade. */
+    private void prepare(String drill) {
+        if (drill.equals(UPGRADE) && spec().etcd().version().toString().equals(EtcdBinaries.V3_7)) {
+            run("cluster downgrade " + EtcdBinaries.V3_6 + " --yes");
+        }
+    }
+
+    private Set<String> identity() {
+        JsonNode status = json(etcdctl(List.of(), "endpoint status -w json"));
+        return Stream.of("cluster_id", "member_id", "version")
+                .flatMap(field -> status.findValuesAsText(field).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the value of a key that is not the drill's own. */
+    private String start(String drill) {
+        String witness = UUID.randomUUID().toString();
+        etcdctl(List.of(), "put witness " + witness);
+        run("drill start %s %s --yes".formatted(drill, cluster));
+        return witness;
+    }
+
+    private void end(String witness) {
+        run("drill end --yes");
+        verify(List.of(), witness, 0);
+        run("cluster drift");
+        assertThat(directory().resolve("drill")).doesNotExist();
+    }
+
+    private static List<String> login(String drill) {
+        return drill.equals("locked-out") ? List.of("--user", "root:" + PASSWORD) : List.of();
+    }
+
+    private List<String> repair(String drill) {
+        List<String> typed = new ArrayList<>();
+        Result assessment = attempt("recover -w json");
+        do {
+            assertThat(typed).as("repairs before %s", assessment).hasSizeLessThan(MOST_REPAIRS);
+            typed.add(recommended(json(assessment.output())));
+            run(typed.getLast());
+            assessment = attempt(
+                    "recover -w json " + login(drill).stream().map(Quoting::of).collect(Collectors.joining(" ")));
+        } while (assessment.status() != 0);
+        return typed;
+    }
+
+    /** The first advice, with what only the operator knows: spare hosts, a password, how to repair the network. */
+    private String recommended(JsonNode assessment) {
+        String command = assessment.at("/advice/0/command").asText();
+        if (assessment.get("condition").asText().equals("network-split")
+                && spec().service().onHosts()) {
+            return "host exec --yes -- nft flush ruleset; wait healthy";
+        }
+        assertThat(command).as("the advice of %s", assessment).isNotEmpty();
+        List<String> used = spec().members().stream().map(NodeSpec::address).toList();
+        Iterator<String> spares =
+                addresses.stream().filter(address -> !used.contains(address)).iterator();
+        return Pattern.compile("ADDRESS").matcher(command).replaceAll(_ -> spares.next())
+                + (command.startsWith("recover auth") ? " --new-password-env NEW_PASSWORD" : "")
+                + " --yes";
+    }
+
+    private void verify(List<String> login, String witness, int keysOfDrill) {
+        etcdctl(login, "endpoint health");
+        JsonNode status = json(etcdctl(login, "endpoint status -w json"));
+        assertThat(Set.copyOf(status.findValuesAsText("member_id"))).hasSize(3);
+        assertThat(Set.copyOf(status.findValuesAsText("cluster_id"))).hasSize(1);
+        for (String endpoint : endpoints()) {
+            List<String> values = etcdctl(endpoint, login, "get / --from-key --print-value-only")
+                    .lines()
+                    .toList();
+            assertThat(values).as(endpoint).filteredOn(witness::equals).hasSize(1);
+            assertThat(values)
+                    .as(endpoint)
+                    .filteredOn(value -> value.startsWith("intact:"))
+                    .hasSize(keysOfDrill);
+        }
+    }
+
+    private List<String> endpoints() {
+        ClusterSpec spec = spec();
+        return spec.members().stream()
+                .map(new MemberUrls(spec)::advertiseClients)
+                .toList();
+    }
+
+    private String etcdctl(List<String> login, String line) {
+        return etcdctl(String.join(",", endpoints()), login, line);
+    }
+
+    private String etcdctl(String endpoints, List<String> login, String line) {
+        List<String> words =
+                new ArrayList<>(List.of(EtcdBinaries.etcdctl(EtcdBinaries.V3_6).toString(), "--endpoints", endpoints));
+        words.addAll(List.of(
+                "--cacert=ca.crt",
+                "--cert=client.crt",
+                "--key=client.key",
+                "--dial-timeout=30s",
+                "--command-timeout=30s"));
+        words.addAll(login);
+        words.addAll(List.of(line.split(" ")));
+        return Shell.run(directory().resolve("pki"), words);
+    }
+
+    private static JsonNode json(String text) {
+        try {
+            return new ObjectMapper().readTree(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(text, e);
+        }
+    }
+}
