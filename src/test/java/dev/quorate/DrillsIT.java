@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.sandbox.SandboxProcesses;
 import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.time.Polling;
+import dev.quorate.time.Sleeper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +105,24 @@ class DrillsIT {
         operator.run("drill end --yes");
 
         assertThat(second.error()).anyMatch(line -> line.contains("keys-deleted is still running"));
+    }
+
+    @Test
+    void oldDataIsNotPutBackForAMemberThatWasRemovedByHand() throws InterruptedException {
+        operator.run("drill start disk-lost lab --yes");
+        String victim = Stream.of("etcd1", "etcd2", "etcd3")
+                .filter(name ->
+                        Files.exists(operator.directory().resolve("members/" + name + "/var/lib/etcd/.drill-member")))
+                .findFirst()
+                .orElseThrow();
+        new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(500))
+                .until(() ->
+                        operator.attempt("member remove " + victim + " --yes").status() == 0);
+
+        Program.Result early = operator.attempt("drill end --yes");
+        operator.run("member replace " + victim + " --yes; drill end --yes");
+
+        assertThat(early.error()).anyMatch(line -> line.contains("its old data cannot be put back"));
     }
 
     private static void assertRefused(String line, String reason) {

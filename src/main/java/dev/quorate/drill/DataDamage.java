@@ -58,7 +58,7 @@ enum DataDamage implements Disaster {
     @Override
     public List<Stage> undo(DrillContext drill) {
         String damaged = drill.keys().damagedValue();
-        return List.of(Stage.parallel(
+        return List.of(Stage.oneByOne(
                 OperationContext.nodes(drill.cluster().current()),
                 node -> new DrillStep(
                         "repair data",
@@ -66,8 +66,10 @@ enum DataDamage implements Disaster {
                         "restart etcd with the correct value in " + fileNames,
                         () -> !filesWith(node, damaged).isEmpty(),
                         () -> {
+                            drill.requireQuorumWithout(node);
                             node.host().services().stop(node.service());
                             overwrite(node, damaged, drill.keys().intactValue());
+                            node.host().services().start(node.service());
                         })));
     }
 

@@ -23,6 +23,11 @@ interface Disaster {
      */
     List<Stage> undo(DrillContext drill);
 
+    /** Undoes changes to hosts that remain when a member or the whole cluster is removed from them. */
+    default Stage restoreHosts(DrillContext drill) {
+        return Stage.NONE;
+    }
+
     /** The alarm that etcd may raise because of it. */
     default Optional<Alarm.Type> alarm() {
         return Optional.empty();

@@ -1,6 +1,13 @@
 package dev.quorate.drill;
 
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.health.ClusterProbe;
+import dev.quorate.health.ClusterState;
 import dev.quorate.plan.Stage;
+import dev.quorate.plan.Step;
+import dev.quorate.provision.node.Node;
+import dev.quorate.provision.node.RunningCluster;
+import java.nio.file.Files;
 import java.util.List;
 
 /** Members crash and have no data afterwards. */
@@ -18,6 +25,28 @@ record DiskLoss() implements Disaster {
 
     @Override
     public List<Stage> undo(DrillContext drill) {
-        return List.of(drill.onVictims(member -> new HiddenData(member.node()).putBack()));
+        return List.of(
+                drill.onVictims(member -> new HiddenData(member.node()).checkNoOtherData()),
+                drill.onVictims(member -> checkStillMember(drill, member.node())),
+                drill.onVictims(member -> new HiddenData(member.node()).putBack()));
+    }
+
+    /** If the others went on without them, members with their old data could serve as a second cluster. */
+    private static Step checkStillMember(DrillContext drill, Node node) {
+        return new CheckRequirement(
+                node.name(),
+                () -> !new HiddenData(node).exists()
+                        || (!Files.exists(drill.cluster().home().recovery()) && !isRemoved(drill, node)),
+                "its old data cannot be put back: it has been removed from the cluster, or a recovery is not complete",
+                "complete the recovery, or run: member replace " + node.name());
+    }
+
+    private static boolean isRemoved(DrillContext drill, Node node) throws InterruptedException {
+        try (EtcdClient client =
+                drill.cluster().etcd(drill.cluster().currentBut(node.name())).connect()) {
+            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                    && state.members().stream()
+                            .noneMatch(member -> member.name().equals(node.name()));
+        }
     }
 }

@@ -52,7 +52,7 @@ record DrillCommands(ClusterChoice choice, Supplier<DrillRunner> drills, Functio
     private static final String END = """
             Works at any time, whether you have repaired all, some or nothing. Puts back what is still moved aside, starts the \
             members and deletes the keys of the drill. Removes etcd from lost hosts that you have replaced. Your repairs and the \
-            snapshot are kept. If it is interrupted, run it again.
+            snapshot are kept, except that after locked-out authentication is disabled again and root is deleted. If it is interrupted, run it again.
 
               drill end
               drill end staging --dry-run\

@@ -1,15 +1,21 @@
 package dev.quorate.drill;
 
 import dev.quorate.etcd.EtcdClient;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
+import dev.quorate.health.ClusterProbe;
+import dev.quorate.health.ClusterState;
 import dev.quorate.operation.ClusterHome;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.provision.step.member.StartMember;
 import dev.quorate.remote.Host;
 import dev.quorate.remote.Services;
+import dev.quorate.spec.MemberSettings;
 import dev.quorate.spec.NodeSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,6 +100,30 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
                 layout.member().name(),
                 "start etcd",
                 () -> DrillStep.run(new StartMember(layout.node()))));
+    }
+
+    /** @throws OperatorException if the cluster serves, but would not while {@code node} is stopped */
+    void requireQuorumWithout(Node node) throws InterruptedException {
+        try (EtcdClient client = cluster.etcd().connect()) {
+            if (ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                    && state.quorum()
+                    && state.votes().tolerance() == 0
+                    && state.members().stream()
+                            .anyMatch(member -> member.name().equals(node.name()) && member.healthy())) {
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "restarting " + node.name() + " would cost the quorum",
+                        "repair the other members first");
+            }
+        }
+    }
+
+    /** The members that the disaster hit, on the hosts that they had then. */
+    List<NodeLayout> originalVictims() {
+        return record.before().spec().members().stream()
+                .filter(old -> record.victims().contains(old.name()))
+                .map(old -> cluster.layout(old, MemberSettings.State.NEW))
+                .toList();
     }
 
     Stage awaitHealthy() {

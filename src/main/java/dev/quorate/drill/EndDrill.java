@@ -5,6 +5,7 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Risk;
+import dev.quorate.health.MemberHashes;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
@@ -14,9 +15,9 @@ import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.provision.step.member.StartMember;
 import dev.quorate.remote.ServiceStatus;
-import dev.quorate.spec.MemberSettings;
 import dev.quorate.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,10 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
                 "its snapshot is kept",
                 () -> drill.here().files().delete(cluster.home().drill()));
         boolean removed = cluster.isNew();
-        return Stage.sequence(removed ? List.of() : undo(drill), List.of(Stage.of(forget)));
+        return Stage.sequence(
+                List.of(record.drill().disaster().restoreHosts(drill)),
+                removed ? List.of() : undo(drill),
+                List.of(Stage.of(forget)));
     }
 
     private List<Stage> undo(DrillContext drill) {
@@ -66,12 +70,18 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
     }
 
     private static Stage disarm(DrillContext drill, Alarm.Type type) {
-        return drill.calling(
-                "disarm alarm",
-                type + ", if it is raised",
-                client -> client.maintenance().alarms().alarms().stream()
-                        .filter(alarm -> alarm.type() == type)
-                        .forEach(client.maintenance()::disarm));
+        return drill.calling("disarm alarm", type + ", if it is raised", client -> {
+            List<Alarm> raised = client.maintenance().alarms().alarms().stream()
+                    .filter(alarm -> alarm.type() == type)
+                    .toList();
+            if (type == Alarm.Type.CORRUPT
+                    && !raised.isEmpty()
+                    && MemberHashes.of(client, RunningCluster.look(client).members(), RunningCluster.LONGEST_LOOK)
+                            .differ()) {
+                throw OperatorException.of(ExitCode.ERROR, "the data of the members still differs");
+            }
+            raised.forEach(client.maintenance()::disarm);
+        });
     }
 
     /** The lost hosts that the cluster no longer uses. The repair could not remove etcd there, so a reboot would start it. */
@@ -80,11 +90,11 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
                 || !context.spec().service().onHosts()) {
             return List.of();
         }
-        return record.before().spec().members().stream()
-                .filter(old -> record.victims().contains(old.name()))
-                .filter(old -> context.spec().members().stream().noneMatch(member -> sameHost(member, old)))
-                .map(old -> context.layout(old, MemberSettings.State.NEW))
-                .toList();
+        return new DrillContext(context, record, tools)
+                .originalVictims().stream()
+                        .filter(old ->
+                                context.spec().members().stream().noneMatch(member -> sameHost(member, old.member())))
+                        .toList();
     }
 
     private static boolean sameHost(NodeSpec one, NodeSpec other) {

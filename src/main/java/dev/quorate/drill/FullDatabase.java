@@ -75,7 +75,7 @@ record FullDatabase() implements Disaster {
     @Override
     public List<Stage> undo(DrillContext drill) {
         return List.of(
-                drill.onVictims(member -> ReplacedFile.configuration(member).restore()));
+                drill.onVictims(member -> ReplacedFile.configuration(member).restore(drill)));
     }
 
     @Override

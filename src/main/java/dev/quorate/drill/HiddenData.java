@@ -35,7 +35,23 @@ record HiddenData(Node node) {
                 () -> node.host().files().rename(node.data(), place()));
     }
 
-    /** Leaves a member alone that has other data by now. */
+    /** The file that marks new data as created by the drill, which moves it aside itself. */
+    Path label() {
+        return node.data().resolve(".drill");
+    }
+
+    /** A member that was started empty, as by a reboot, has new data. Only the operator knows which data counts. */
+    Step checkNoOtherData() {
+        return new CheckRequirement(
+                node.name(),
+                () -> !exists()
+                        || node.host().files().stat(node.data()).isEmpty()
+                        || node.host().files().stat(label()).isPresent(),
+                "it was started without its data, which is in %s, and has other data in %s"
+                        .formatted(place(), node.data()),
+                "stop it, and move the directory that you do not want elsewhere");
+    }
+
     Step putBack() {
         return new DrillStep(
                 "put data back",

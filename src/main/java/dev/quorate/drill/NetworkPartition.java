@@ -5,6 +5,7 @@ import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.node.RunningCluster;
+import dev.quorate.provision.step.member.IfReachable;
 import dev.quorate.remote.Host;
 import dev.quorate.remote.ShellCommand;
 import dev.quorate.spec.ClusterSpec;
@@ -100,8 +101,16 @@ record NetworkPartition() implements Disaster {
 
     @Override
     public List<Stage> undo(DrillContext drill) {
-        return List.of(drill.onVictims(member ->
-                onHosts(drill) ? unblock(member.host()) : startScript(member).restore()));
+        return List.of(
+                drill.onVictims(member -> startScript(member).restore(drill)).onlyIf(!onHosts(drill)));
+    }
+
+    @Override
+    public Stage restoreHosts(DrillContext drill) {
+        return Stage.parallel(
+                        drill.originalVictims(),
+                        member -> new IfReachable(new IfReachable.Reach(member.host()), unblock(member.host())))
+                .onlyIf(onHosts(drill));
     }
 
     private static Step unblock(Host host) {

@@ -24,7 +24,8 @@ record ReplacedFile(NodeLayout member, Path path) {
 
     private static final ShellScript REPLACE = ShellScript.file("replace-file", "replace a file");
 
-    private static final ShellScript RESTORE = new ShellScript("restore a file", "cat -- \"$2\" >\"$1\"");
+    private static final ShellScript RESTORE =
+            new ShellScript("restore a file", "mv -f -- \"$2\" \"$(readlink -f -- \"$1\")\"");
 
     /** The file with the options of {@code member}. */
     static ReplacedFile configuration(NodeLayout member) {
@@ -82,26 +83,29 @@ record ReplacedFile(NodeLayout member, Path path) {
         }
     }
 
-    private boolean isReplaced() throws InterruptedException {
+    private boolean equalsFile(Path other) throws InterruptedException {
         HostFiles files = member.host().files();
-        List<Path> both = List.of(path, replacement());
-        return files.stats(both).size() == both.size() && files.sha256(path).equals(files.sha256(replacement()));
+        List<Path> both = List.of(path, other);
+        return files.stats(both).size() == both.size() && files.sha256(path).equals(files.sha256(other));
     }
 
-    /** Stops the member if it still has the replacement. */
-    Step restore() {
+    /** Stops the member if it still has the replacement. If the operator wrote something else, the original is kept. */
+    Step restore(DrillContext drill) {
         return new DrillStep(
                 "restore file",
                 member.member().name(),
-                "restart etcd with the old " + path.getFileName() + ", unless it is repaired; delete its copies",
-                () -> member.host().files().stat(original()).isPresent(),
+                "restart etcd with the old " + path.getFileName() + ", unless it was changed since",
+                () -> member.host().files().stat(replacement()).isPresent(),
                 () -> {
-                    if (isReplaced()) {
+                    if (equalsFile(replacement()) && !equalsFile(original())) {
+                        drill.requireQuorumWithout(member.node());
                         DrillContext.crash(member.node());
                         change(RESTORE.changes(path, original()));
                     }
+                    if (equalsFile(original())) {
+                        member.host().files().delete(original());
+                    }
                     member.host().files().delete(replacement());
-                    member.host().files().delete(original());
                 });
     }
 }

@@ -38,14 +38,9 @@ record SecondCluster() implements Disaster {
     private static void configure(NodeLayout member) throws InterruptedException {
         Node node = member.node();
         node.host().files().makeDirectory(node.data(), node.access(FileAccess.PRIVATE_DIRECTORY));
-        node.host().files().write(label(node), new byte[0], node.access(FileAccess.PRIVATE));
+        node.host().files().write(new HiddenData(node).label(), new byte[0], node.access(FileAccess.PRIVATE));
         String alone = new MemberUrls(member.spec().withMembers(List.of(member.member()))).initialCluster();
         ReplacedFile.configure(member, Map.of(Setting.INITIAL_CLUSTER, alone));
-    }
-
-    /** The file that marks data as the second cluster's. */
-    private static Path label(Node node) {
-        return node.data().resolve(".drill");
     }
 
     @Override
@@ -55,7 +50,7 @@ record SecondCluster() implements Disaster {
                         drill.onVictims(
                                 member -> stop(member.node(), drill.record().mark())),
                         drill.onVictims(
-                                member -> ReplacedFile.configuration(member).restore())),
+                                member -> ReplacedFile.configuration(member).restore(drill))),
                 DISKS.undo(drill));
     }
 
@@ -66,7 +61,7 @@ record SecondCluster() implements Disaster {
                 "stop second cluster",
                 node.name(),
                 "move its data to " + aside + ", then put the old data back",
-                () -> node.host().files().stat(label(node)).isPresent(),
+                () -> node.host().files().stat(new HiddenData(node).label()).isPresent(),
                 () -> {
                     DrillContext.crash(node);
                     node.host().files().rename(node.data(), aside);

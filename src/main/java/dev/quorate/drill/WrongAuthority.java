@@ -31,7 +31,7 @@ record WrongAuthority() implements Disaster {
 
     @Override
     public List<Stage> undo(DrillContext drill) {
-        return List.of(drill.onVictims(member -> trusted(member).restore()));
+        return List.of(drill.onVictims(member -> trusted(member).restore(drill)));
     }
 
     private static ReplacedFile trusted(NodeLayout member) {

@@ -93,7 +93,7 @@ public final class SharedServices implements AutoCloseable {
 
     private OperationRunner makeOperations(ClusterHosts hosts) {
         return new OperationRunner(
-hosts,
+                hosts,
                 operationTools(),
                 auditor(),
                 new SessionConnection(clusterContexts(), sessions(), connections()));

@@ -1,7 +1,9 @@
 #!/bin/sh
-# Copies the file $1 to $2, then writes standard input to $3 and $1. Owner and mode stay.
+# Replaces the file $1 by standard input, atomically. Keeps the original in $2 and the replacement in $3. Owner and mode stay.
 set -e
-cp -p -- "$1" "$2"
-cp -p -- "$1" "$3"
+file=$(readlink -f -- "$1")
+cp -p -- "$file" "$2"
+cp -p -- "$file" "$3"
 cat >"$3"
-cat -- "$3" >"$1"
+cp -p -- "$3" "$file.drill-new"
+mv -f -- "$file.drill-new" "$file"
