@@ -6,7 +6,7 @@ _quorate_at() { # what may stand at a place among the command words
     words=() also=() flags=() kinds=()
     case $1 in
     '')
-        words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host audit sandbox history help options version clear jobs fg stop completion wait assert record every explain export-as run exit)
+        words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host audit sandbox drill history help options version clear jobs fg stop completion wait assert record every explain export-as run exit)
         also=(compact)
         flags=(--command --set --keep-going --echo --version)
         kinds=('--command=' '-c=' '--set=')
@@ -644,6 +644,23 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'sandbox resume')
         kinds=('1=live')
+        ;;
+    drill)
+        words=(list start check end)
+        ;;
+    'drill list')
+        ;;
+    'drill start')
+        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=:disk-lost host-lost quorum-lost all-lost no-space certificates-expired ca-rotated keys-deleted corrupt-member network-split snapshot-damaged upgrade-stopped two-clusters locked-out failing-disk' '2=live')
+        ;;
+    'drill check')
+        flags=(--file --wait)
+        kinds=('--file=file' '--wait=' '1=live')
+        ;;
+    'drill end')
+        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     history)
         kinds=('1=')
