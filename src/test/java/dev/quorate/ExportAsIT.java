@@ -103,8 +103,11 @@ class ExportAsIT {
         bash("SECRET_1=given ETCDCTL_ENDPOINTS=other:1; export ETCDCTL_ENDPOINTS\n"
                 + exported("bash put /in/token hunter2"));
         bash(exported("etcdctl put /in/value @./value"));
+        Files.writeString(home.resolve("lines"), "one\ntwo");
+        bash("INPUT_FILE=lines\n" + exported("bash put /in/secret <<END\nhunter2\nmore\nEND\n"));
 
-        assertThat(run("get /in/ --prefix --print-value-only").output()).isEqualTo("given\nfrom a file\n");
+        assertThat(run("get /in/ --prefix --print-value-only").output()).isEqualTo("one\ntwo\ngiven\nfrom a file\n");
+        assertThat(exported("bash put /in/token hunter2")).doesNotContain("export SECRET_1");
     }
 
     @ParameterizedTest

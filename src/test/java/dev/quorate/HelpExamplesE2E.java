@@ -115,6 +115,7 @@ class HelpExamplesE2E {
                 .replaceAll("\\b(10|203)\\.(?=\\d)", "127.")
                 .replace("--period 30s", "--period 1s")
                 .replace("3.5.33", EtcdBinaries.V3_5)
+                .replace("staging --", "sandbox --")
                 .replace("@vault", "@127.0.0.1")
                 .replace(" /var/lib/", " ")
                 .replaceAll("\\b(1200|5000)\\b", "50");

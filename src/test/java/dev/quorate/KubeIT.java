@@ -107,6 +107,7 @@ class KubeIT {
                 .isEqualTo(KubeSamples.of("secrets/shop/db").value().word() + "\n");
         assertThat(terminal.run("get", key).output()).contains("kind: Secret").doesNotContain("hunter2");
         assertThat(terminal.run("get", key, "-w", "simple").output()).contains("hunter2");
+        assertThat(terminal.run("get", key, "--compat=3.5").output()).contains("password: '***'");
         assertThat(terminal.run("kv", "history", key).output()).contains("(v1 Secret, ");
         assertThat(terminal.run("kv", "diff", key, "--rev", "1").output()).contains("(v1 Secret, ");
     }

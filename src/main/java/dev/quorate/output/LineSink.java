@@ -17,7 +17,7 @@ public interface LineSink {
         return false;
     }
 
-    /** Whether values may be decoded for a reader: at a terminal, if neither a format nor a release of etcdctl is chosen. */
+    /** Whether values may be decoded for a reader: at a terminal, if no format is chosen. */
     default boolean decodes() {
         return false;
     }

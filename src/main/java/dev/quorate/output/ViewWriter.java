@@ -57,7 +57,7 @@ public final class ViewWriter {
     }
 
     private void render(View view, OutputFormat format, LineSink sink) {
-        boolean decodes = format == OutputFormat.AUTO && compat == Compat.AUTO && surface.terminal();
+        boolean decodes = format == OutputFormat.AUTO && surface.terminal();
         switch (format.resolve(view, surface)) {
             case AUTO, SIMPLE -> view.lines(textual(sink, decodes));
             case FIELDS -> view.fields(textual(sink));

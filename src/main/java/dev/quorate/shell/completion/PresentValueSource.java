@@ -20,8 +20,8 @@ final class PresentValueSource implements CompletionSource {
     private final Connections connections;
     private final Lookups lookups;
 
-    /** Part of the name of a query, so that no answer is used twice: the next line may have changed the value. */
-    private final AtomicLong answered = new AtomicLong();
+    /** Part of the name of a query, so that no answer is used at a later prompt: a line may have changed the value. */
+    private final AtomicLong prompts = new AtomicLong();
 
     PresentValueSource(Sessions sessions, Connections connections, Lookups lookups) {
         this.sessions = sessions;
@@ -49,11 +49,13 @@ final class PresentValueSource implements CompletionSource {
         if (ValueFile.isPath(typed) || sessions.standing().options().secrets().hides(key)) {
             return propose(typed);
         }
-        Proposals found = lookups.ask("value " + answered.get() + " " + key, soFar -> present(key));
-        if (!found.pending()) {
-            answered.incrementAndGet();
-        }
-        return found;
+        Proposals found = lookups.ask("value " + prompts.get() + " " + key, soFar -> present(key));
+        return found.only(value -> !sessions.standing().options().secrets().hides(value));
+    }
+
+    @Override
+    public void prepare() {
+        prompts.incrementAndGet();
     }
 
     private Proposals present(String key) {

@@ -73,9 +73,16 @@ final class BashCommand {
                 + quoted(text.replace("\\", "\\\\").replace("\0", "\\0000").replace("\n", "\\n")) + " | ";
     }
 
-    /** printf is part of bash, so the secret is not in the arguments of any process. */
-    void secretInput(String description) {
-        pipe = "printf %s " + expansion(secret(description)) + " | ";
+    /**
+     * Takes standard input from a variable instead of {@code text}. printf is part of bash, so the secret is not in the arguments of
+     * any process. Several lines cannot be asked for, so their variable names a file.
+     */
+    void secretInput(String description, String text) {
+        if (text.contains("\n")) {
+            redirection = " < " + expansion(secret("INPUT_FILE", "name of a file with " + description));
+        } else {
+            pipe = "printf %s " + expansion(secret(description)) + " | ";
+        }
     }
 
     void inputFrom(Path file) {
@@ -122,7 +129,9 @@ final class BashCommand {
         secrets.forEach((name, description) -> {
             lines.add("[[ -n ${%1$s-} ]] || IFS= read -rsp %2$s %1$s </dev/tty"
                     .formatted(name, quoted(Visible.line(description) + ": ")));
-            lines.add("export " + name);
+            if (!line().contains(expansion(name))) {
+                lines.add("export " + name);
+            }
         });
         lines.add(line());
         return String.join("\n", lines);

@@ -153,7 +153,7 @@ final class EtcdctlLine extends ExportedLine {
         if (inner.valueFile().isPresent()) {
             command.inputFrom(inner.valueFile().get());
         } else if (!inner.shown(value).equals(value.text())) {
-            command.secretInput("the value");
+            command.secretInput("the value", value.text());
         } else if (value.text().indexOf('\0') >= 0) {
             command.input(value.text());
         } else {

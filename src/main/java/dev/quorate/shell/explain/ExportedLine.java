@@ -77,7 +77,7 @@ abstract sealed class ExportedLine permits EtcdctlLine, QuorateLine {
     final void addInput(String text) {
         String arguments = inner.line().positionals().stream().map(Word::text).collect(Collectors.joining(" "));
         if (inner.secrets().rule().hides(arguments + "\n" + text)) {
-            command.secretInput("standard input of " + inner.line().command().words());
+            command.secretInput("standard input of " + inner.line().command().words(), text);
         } else {
             command.input(text);
         }

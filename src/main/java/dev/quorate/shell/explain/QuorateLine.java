@@ -64,7 +64,7 @@ final class QuorateLine extends ExportedLine {
         if (type.secrecy().holdsPassword() || inner.shown(word).equals(word.text())) {
             command.add(referring(type, word.as(type)));
         } else if (value) {
-            command.secretInput("the value");
+            command.secretInput("the value", word.text());
         } else {
             command.add("", word.text(), inner.shown(word));
         }

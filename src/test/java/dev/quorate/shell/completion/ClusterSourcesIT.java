@@ -103,6 +103,7 @@ class ClusterSourcesIT {
         keys.put(PutRequest.of(Bytes.of("/registry/services/token"), Bytes.of("hunter2")));
 
         for (String value : List.of("one value", "the next")) {
+            source.prepare();
             keys.put(PutRequest.of(Bytes.of("/registry/services/x"), Bytes.of(value)));
             assertThat(completion
                             .propose(TypedLine.of("put /registry/services/x --prev-kv ")
@@ -115,6 +116,8 @@ class ClusterSourcesIT {
                         .propose(TypedLine.of("put k --help ").orElseThrow())
                         .list())
                 .allMatch(flag -> flag.value().startsWith("--"));
+        keys.put(PutRequest.of(Bytes.of("/registry/services/y"), Bytes.of("password=hunter2")));
+        assertThat(source.proposeAfter("/registry/services/y", "").list()).isEmpty();
         assertThat(source.proposeAfter("/registry/services/token", "").list()).isEmpty();
         assertThat(source.proposeAfter("/registry/poddisruptionbudgets/x", "").list())
                 .isEmpty();
