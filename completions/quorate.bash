@@ -68,7 +68,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--from-file=file' '--lease=live' '--ttl=' '1=live' '2=')
         ;;
     del)
-        flags=(--prefix --from-key --range --prev-kv --no-undo-file)
+        flags=(--prefix --from-key --range --prev-kv --undo-file)
         kinds=('1=live' '2=live')
         ;;
     txn)

@@ -51,7 +51,7 @@ function __quorate_at # what may stand at a place among the command words
             set -a __quorate_flags --from-file\t'file whose content is the value' --lease\t'lease ID (hexadecimal) to attach to the key' --ttl\t'time to live in seconds: grants a lease for the key' --prev-kv\t'return the previous key-value pair' --ignore-value\t'keep the key\'s current value' --ignore-lease\t'keep the key\'s current lease'
             set -a __quorate_kinds '--from-file=file' '--lease=live' '--ttl=' '1=live' '2='
         case del
-            set -a __quorate_flags --prefix\t'delete all keys that begin with the key' --from-key\t'delete all keys from the key on, in byte order' --range\t'delete the range from the key to the range end' --prev-kv\t'return the deleted key-value pairs' --no-undo-file\t'do not copy the deleted keys to this machine'
+            set -a __quorate_flags --prefix\t'delete all keys that begin with the key' --from-key\t'delete all keys from the key on, in byte order' --range\t'delete the range from the key to the range end' --prev-kv\t'return the deleted key-value pairs' --undo-file\t'copy the deleted keys to this machine; =false never does'
             set -a __quorate_kinds '1=live' '2=live'
         case txn
             set -a __quorate_flags --interactive\t'print a heading before each section is read' --compare\t'a comparison: \'mod("KEY") = "0"\'; can be repeated' --then\t'a get, put or del to run if all comparisons are true; can be repeated' --else\t'a get, put or del to run otherwise; can be repeated'

@@ -68,7 +68,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--from-file=file' '--lease=live' '--ttl=' '1=live' '2=')
         ;;
     del)
-        flags=('--prefix:delete all keys that begin with the key' '--from-key:delete all keys from the key on, in byte order' '--range:delete the range from the key to the range end' '--prev-kv:return the deleted key-value pairs' '--no-undo-file:do not copy the deleted keys to this machine')
+        flags=('--prefix:delete all keys that begin with the key' '--from-key:delete all keys from the key on, in byte order' '--range:delete the range from the key to the range end' '--prev-kv:return the deleted key-value pairs' '--undo-file:copy the deleted keys to this machine; =false never does')
         kinds=('1=live' '2=live')
         ;;
     txn)

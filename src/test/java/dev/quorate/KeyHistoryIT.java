@@ -215,14 +215,23 @@ class KeyHistoryIT {
                             + "put /m/empty ''");
             String before = program.run("get", "/m/", "--prefix", "--hex").output();
 
-            String note = program.run("del", "/m/", "--prefix").error().getFirst();
+            String note = new Program(home)
+                    .atTerminal()
+                    .run(
+                            "del",
+                            "/m/",
+                            "--prefix",
+                            "--endpoints=" + own.endpoints().getFirst().text())
+                    .error()
+                    .getLast();
             Path file = Path.of(note.substring(note.lastIndexOf(' ') + 1));
             assertThat(program.run("compaction", "102").status()).isZero();
 
             assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PrivateFiles.PERMISSIONS);
             assertThat(program.run("kv", "revert", "--last", "--yes").output()).isEqualTo("100 keys changed\n");
-            assertThat(program.run("del", "/m/", "--prefix", "--no-undo-file").error())
-                    .isEmpty();
+            assertThat(program.run("del", "/m/", "--prefix").error()).isEmpty();
+            assertThat(run("kv", "revert", "--undo-file=" + file).error().getFirst())
+                    .contains("the undo file is from cluster");
             Path cut = Files.write(
                     home.resolve("cut"), Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 1));
             assertThat(program.run("kv", "revert", "--undo-file=" + cut, "--yes")

@@ -20,7 +20,8 @@ final class DeleteLine {
     private static final Flag<Boolean> PREVIOUS = Flag.bool("prev-kv", "return the deleted key-value pairs");
     private static final Flag<Boolean> RANGE = Flag.bool("range", "delete the range from the key to the range end");
 
-    static final Flag<Boolean> NO_UNDO_FILE = Flag.bool("no-undo-file", "do not copy the deleted keys to this machine");
+    static final Flag<Boolean> UNDO_FILE =
+            Flag.bool("undo-file", "copy the deleted keys to this machine; =false never does");
 
     private DeleteLine() {}
 
@@ -28,14 +29,14 @@ final class DeleteLine {
         return CommandSpec.named("del", "Deletes a key or a range of keys")
                 .sends("KV.DeleteRange")
                 .details("""
-                        kv revert --last undoes it. If 100 keys or more are deleted, they are also copied to an undo file \
-                        on this machine, which still works after a compaction. Like a snapshot, it holds secrets too, \
-                        and only you can read it. The newest 10 of these files are kept.
+                        kv revert --last undoes it. At a terminal, a deletion of 100 keys or more also copies them, up to \
+                        1 GB, to an undo file that still works after a compaction. Like a snapshot, it holds secrets \
+                        too, and only you can read it. The newest 10 files are kept, and all of the last 3 days.
                         """)
                 .example("del /app/limit")
                 .example("del /app/ --prefix")
                 .arguments(RANGES.key(), RANGES.end())
-                .flags(RANGES.prefix(), RANGES.fromKey(), RANGE, PREVIOUS, NO_UNDO_FILE)
+                .flags(RANGES.prefix(), RANGES.fromKey(), RANGE, PREVIOUS, UNDO_FILE)
                 .effect(Effect.DESTROYS, DeleteLine::effect)
                 .onProtected(DeleteLine::onProtected)
                 .inScripts(line -> requireRangeSaid(line, line.assumeYes()));

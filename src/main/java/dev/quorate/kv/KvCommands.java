@@ -112,8 +112,8 @@ public final class KvCommands implements CommandGroup {
         }
         deletions.before(line, request.range());
         DeleteResponse response = connections.client().keys().delete(request);
-        offers.afterDelete(line, request.range(), journal.recorded(response, request));
-        line.print(new DeleteView(response, line.hex()));
+        line.print(new DeleteView(journal.recorded(response, request), line.hex()));
+        offers.afterDelete(line, request.range(), response);
     }
 
     private void transact(Invocation line) throws InterruptedException {

@@ -13,6 +13,8 @@ import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Keys;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.guard.Confirmation;
+import dev.quorate.guard.Risk;
 import dev.quorate.session.Connections;
 import dev.quorate.undo.KeyChanges;
 import dev.quorate.undo.KeyRestore;
@@ -86,9 +88,27 @@ final class Reversion {
         new KeyRestore(connections, journal).run(line, changes);
     }
 
-    private static KeyChanges.Source earlier(Invocation line, Keys keys) {
+    /** A file of another cluster is not refused, because a restore gives the same cluster a new ID. */
+    private KeyChanges.Source fromFile(Invocation line, Keys keys) {
+        UndoFile file = new UndoFile(Path.of(line.get(FILE).orElseThrow()));
+        long cluster = clusterId();
+        if (file.cluster() != cluster && !line.dryRun()) {
+            new Confirmation(line)
+                    .of(new Risk.Loss(
+                            "the undo file is from cluster %x, but this is cluster %x"
+                                    .formatted(file.cluster(), cluster),
+                            Long.toHexString(cluster)));
+        }
+        return file.restored(keys);
+    }
+
+    private long clusterId() {
+        return connections.client().membership().list(false).header().clusterId();
+    }
+
+    private KeyChanges.Source earlier(Invocation line, Keys keys) {
         if (line.given(FILE)) {
-            return new UndoFile(Path.of(line.get(FILE).orElseThrow())).restored(keys);
+            return fromFile(line, keys);
         }
         Bytes key = Bytes.of(line.get(KEY).orElseThrow());
         KeyRange range = line.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key);
@@ -97,7 +117,7 @@ final class Reversion {
     }
 
     private List<KeyChanges.Source> lastWrites(Keys keys) {
-        long cluster = connections.client().membership().list(false).header().clusterId();
+        long cluster = clusterId();
         List<UndoJournal.Write> writes = journal.last(cluster);
         if (writes.isEmpty()) {
             throw OperatorException.of(

@@ -57,7 +57,9 @@ final class UndoOffers {
     }
 
     void afterDelete(Invocation line, KeyRange range, DeleteResponse response) {
-        if (response.deleted() >= MANY && !line.get(DeleteLine.NO_UNDO_FILE)) {
+        boolean usual = response.deleted() >= MANY && (atTerminal(line) || line.interactive());
+        if (response.deleted() > 0 && (line.given(DeleteLine.UNDO_FILE) ? line.get(DeleteLine.UNDO_FILE) : usual)) {
+            line.note("deleted; to undo: kv revert --last; writing an undo file");
             line.note(keep(range, response.header()));
         } else if (response.deleted() > 0
                 && atTerminal(line)
@@ -70,8 +72,8 @@ final class UndoOffers {
     private String keep(KeyRange range, ResponseHeader deletion) {
         UndoFile file = journal.deleted(deletion.clusterId(), deletion.revision());
         try (RangePages deleted = KeyChanges.at(connections.client().keys(), range, deletion.revision() - 1)) {
-            file.write(range, deleted.keyValues());
-            return "to undo: kv revert --last, or later: kv revert --undo-file "
+            file.write(deletion.clusterId(), range, deleted.keyValues());
+            return "to undo it later: kv revert --undo-file "
                     + Quoting.of(file.path().toString());
         } catch (IOException | OperatorException e) {
             passInterruption(e);

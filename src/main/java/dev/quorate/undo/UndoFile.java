@@ -11,6 +11,7 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.files.AtomicFile;
 import dev.quorate.files.PrivateFiles;
+import dev.quorate.output.ByteSize;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -20,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -31,46 +33,59 @@ import java.util.zip.CheckedOutputStream;
 
 /**
  * The keys that one {@code del} removed, so that they can be restored after etcd has compacted its history. The file has a
- * heading, the range, each key with its value and lease, an empty key and a checksum. Only its owner can read it.
+ * heading, the cluster's ID, the range, each key with its value and lease, an empty key and a checksum. Only its owner can read it.
  */
 public record UndoFile(Path path) {
     private static final String HEADING = "quorate undo file 1";
     private static final String EXTENSION = ".undo";
     private static final int KEPT = 10;
+    private static final Duration KEPT_AT_LEAST = Duration.ofDays(3);
+    private static final long LARGEST = 1_000_000_000;
     private static final ResponseHeader NO_HEADER = new ResponseHeader(0, 0, 0, 0);
 
     static UndoFile in(Path folder, long cluster, long revision) {
         return new UndoFile(folder.resolve(Long.toHexString(cluster) + "-" + revision + EXTENSION));
     }
 
-    /** Writes it whole or not at all, then removes all but the newest undo files of its folder. */
-    public void write(KeyRange range, Iterable<KeyValue> deleted) throws IOException {
+    /**
+     * Writes it whole or not at all, then removes the old undo files of its folder.
+     *
+     * @throws IOException also if it would take more than 1 GB, or half of the free space
+     */
+    public void write(long cluster, KeyRange range, Iterable<KeyValue> deleted) throws IOException {
         Path folder = Objects.requireNonNull(path.getParent());
         PrivateFiles.createFolder(folder);
-        AtomicFile.replace(path, draft -> write(draft, range, deleted));
+        AtomicFile.replace(path, draft -> write(draft, cluster, range, deleted));
         try (Stream<Path> files = Files.list(folder)) {
             Comparator<Path> oldestFirst =
                     Comparator.comparingLong(file -> file.toFile().lastModified());
             for (Path old : files.filter(file -> file.toString().endsWith(EXTENSION) && !file.equals(path))
                     .sorted(oldestFirst.reversed())
                     .skip(KEPT - 1)
+                    .filter(file ->
+                            file.toFile().lastModified() < path.toFile().lastModified() - KEPT_AT_LEAST.toMillis())
                     .toList()) {
                 Files.deleteIfExists(old);
             }
         }
     }
 
-    private static void write(Path file, KeyRange range, Iterable<KeyValue> deleted) throws IOException {
+    private static void write(Path file, long cluster, KeyRange range, Iterable<KeyValue> deleted) throws IOException {
         CRC32 checksum = new CRC32();
         try (var out = new DataOutputStream(new CheckedOutputStream(
                 new BufferedOutputStream(Channels.newOutputStream(PrivateFiles.open(file))), checksum))) {
+            long room = Math.min(LARGEST, file.toFile().getUsableSpace() / 2);
             out.writeUTF(HEADING);
+            out.writeLong(cluster);
             write(out, range.key());
             write(out, range.end());
             for (KeyValue each : deleted) {
                 write(out, each.key());
                 write(out, each.value());
                 out.writeLong(each.lease());
+                if (out.size() > room) {
+                    throw new IOException("it would be larger than " + ByteSize.text(room));
+                }
             }
             write(out, Bytes.EMPTY);
             out.writeLong(checksum.getValue());
@@ -84,7 +99,7 @@ public record UndoFile(Path path) {
 
     /** Whether it exists and is from a deletion of {@code range}. */
     public boolean holds(KeyRange range) {
-        return Files.exists(path) && range().equals(range);
+        return Files.exists(path) && origin().range().equals(range);
     }
 
     /** The changes that undo the deletion, for keys that nobody has created since. */
@@ -94,18 +109,25 @@ public record UndoFile(Path path) {
 
     /** The changes that give its keys their values again, whatever they are now. Other keys are kept. */
     public KeyChanges.Source restored(Keys keys) {
-        return KeyChanges.fromNow(keys, range(), this::pages).withoutDeletions();
+        return KeyChanges.fromNow(keys, origin().range(), this::pages).withoutDeletions();
     }
 
-    private KeyRange range() {
+    /** The ID of the cluster that its keys were deleted from. */
+    public long cluster() {
+        return origin().cluster();
+    }
+
+    private record Origin(long cluster, KeyRange range) {}
+
+    private Origin origin() {
         try (Content content = new Content(path)) {
-            return content.range();
+            return content.origin();
         }
     }
 
     private RangePages pages() {
         Content content = new Content(path);
-        content.range();
+        content.origin();
         Iterable<KeyValue> keys = () -> Stream.generate(content::next)
                 .takeWhile(Optional::isPresent)
                 .map(Optional::orElseThrow)
@@ -126,18 +148,16 @@ public record UndoFile(Path path) {
                         new CheckedInputStream(new BufferedInputStream(NamedFile.open(path)), checksum));
             } catch (IOException _) {
                 throw OperatorException.of(
-                        ExitCode.IO,
-                        "cannot open the undo file " + path,
-                        "check its name; only the newest " + KEPT + " are kept");
+                        ExitCode.IO, "cannot open the undo file " + path, "check its name; old undo files are removed");
             }
         }
 
-        KeyRange range() {
+        Origin origin() {
             try {
                 if (!in.readUTF().equals(HEADING)) {
                     throw damaged();
                 }
-                return new KeyRange(bytes(), bytes());
+                return new Origin(in.readLong(), new KeyRange(bytes(), bytes()));
             } catch (IOException _) {
                 throw damaged();
             }

@@ -26,7 +26,7 @@ class UndoFileTest {
     @Test
     void findsEveryChangedByte() throws IOException {
         UndoFile file = UndoFile.in(folder, 1, 2);
-        file.write(KeyRange.all(), KEYS);
+        file.write(1, KeyRange.all(), KEYS);
         byte[] whole = Files.readAllBytes(file.path());
         assertThat(read(file)).isEqualTo(KEYS);
 
@@ -40,14 +40,18 @@ class UndoFileTest {
     }
 
     @Test
-    void keepsTheNewestTen() throws IOException {
+    void keepsTheNewestTenAndAllRecentOnes() throws IOException {
         for (int revision = 1; revision <= 11; revision++) {
             UndoFile file = UndoFile.in(folder, 1, revision);
-            file.write(KeyRange.all(), KEYS);
+            file.write(1, KeyRange.all(), KEYS);
             Files.setLastModifiedTime(file.path(), FileTime.fromMillis(revision * 1000L));
         }
 
         assertThat(folder.toFile().list()).hasSize(10).doesNotContain("1-1.undo");
+        for (int revision = 20; revision < 32; revision++) {
+            UndoFile.in(folder, 1, revision).write(1, KeyRange.all(), KEYS);
+        }
+        assertThat(folder.toFile().list()).hasSize(12).contains("1-20.undo");
     }
 
     private static List<KeyValue> read(UndoFile file) {
