@@ -186,7 +186,12 @@ final class DrillOperator {
 
     /** The first advice, with what only the operator knows: spare hosts, a password, how to repair the network. */
     private String recommended(JsonNode assessment) {
-        String command = assessment.at("/advice/0/command").asText();
+        // Only the operator knows that hosts or a password are lost for good, so a harmless check is recommended first.
+        int choice = Set.of("unknown", "locked-out")
+                        .contains(assessment.get("condition").asText())
+                ? 1
+                : 0;
+        String command = assessment.at("/advice/" + choice + "/command").asText();
         if (assessment.get("condition").asText().equals("network-split")
                 && spec().service().onHosts()) {
             return "host exec --yes -- nft flush ruleset; wait healthy";

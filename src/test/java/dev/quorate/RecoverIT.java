@@ -121,8 +121,9 @@ class RecoverIT {
             client.access().enable();
         }
 
-        assertThat(run("recover --user root:guessed").output()).contains("do: recover auth");
-        type(advice("etcd refuses this user") + " --new-password-env NEW --yes");
+        assertThat(run("recover --user root:guessed").output()).contains("or: recover auth");
+        assertThat(advice("etcd refuses this user")).isEqualTo("recover --user root");
+        type("recover auth --new-password-env NEW --yes");
 
         assertThat(type("cluster up --yes --user root:remembered; get kept --user root:remembered"))
                 .contains(VALUE);

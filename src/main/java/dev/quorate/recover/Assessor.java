@@ -109,10 +109,7 @@ final class Assessor {
                 .or(evidence.serving()::refusal)
                 .filter(_ -> !tooFewRun())
                 .map(refusal -> new Assessment(
-                        evidence,
-                        ClusterCondition.LOCKED_OUT,
-                        List.of(refusal.what()),
-                        evidence.hosts() ? List.of(reset, login) : List.of(login, reset)));
+                        evidence, ClusterCondition.LOCKED_OUT, List.of(refusal.what()), List.of(login, reset)));
     }
 
     /** Then no login works, and no password can be set. */

@@ -230,6 +230,7 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
         return TIME.format(time);
     }
 
+    /** That no host answers is more often a problem of this machine than the loss of them all. */
     private Assessment unknown() {
         String hosts = are(MemberCondition.HOST_SILENT).stream()
                 .map(member -> " --host " + member.name() + "=ADDRESS")
@@ -242,9 +243,7 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
                         + evidence.snapshot().map(last -> word(last.file())).orElse("FILE") + evidence.scope() + hosts,
                 "only if all hosts are gone for good: builds the cluster on new ones; "
                         + evidence.snapshot().map(LostQuorum::losing).orElse("there is no snapshot on this machine"));
-        return assessment(
-                ClusterCondition.UNKNOWN,
-                evidence.snapshot().isPresent() ? List.of(restore, check) : List.of(check, restore));
+        return assessment(ClusterCondition.UNKNOWN, List.of(check, restore));
     }
 
     private Assessment assessment(ClusterCondition condition, List<Advice> advice) {

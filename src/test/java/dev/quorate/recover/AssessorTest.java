@@ -267,11 +267,11 @@ class AssessorTest {
     }
 
     @Test
-    void setsANewPasswordIfTheUserIsRefused() {
+    void logsInIfTheUserIsRefused() {
         expect(
                 new BrokenCluster().refusing(Failure.of(ExitCode.ERROR, "user name is empty")),
                 ClusterCondition.LOCKED_OUT,
-                "recover auth prod");
+                "recover --user root --context prod");
     }
 
     @Test
@@ -350,11 +350,17 @@ class AssessorTest {
     }
 
     @Test
-    void restoresOnNewHostsIfAllAreGone() {
-        expect(
-                new BrokenCluster().off().off().saved(new LastSnapshot(Path.of("a.db"), TIME, 12)),
-                ClusterCondition.UNKNOWN,
-                "recover restore a.db prod --host etcd1=ADDRESS --host etcd2=ADDRESS");
+    void checksTheNetworkBeforeItRestoresOnNewHosts() {
+        assertThat(new BrokenCluster()
+                        .off()
+                        .off()
+                        .saved(new LastSnapshot(Path.of("a.db"), TIME, 12))
+                        .assessment()
+                        .advice())
+                .extracting(Advice::command)
+                .containsExactly(
+                        "host facts --context prod",
+                        "recover restore a.db prod --host etcd1=ADDRESS --host etcd2=ADDRESS");
     }
 
     private static BrokenCluster three() {
