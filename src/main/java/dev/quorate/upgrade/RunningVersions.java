@@ -11,7 +11,6 @@ import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberState;
 import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.upgrade.Rung.Direction;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,17 +58,15 @@ record RunningVersions(ClusterState state, String cluster, Map<String, Set<Strin
         return members;
     }
 
+    /** Asks one member after the other: one that was replaced may lack the metric (seen with 3.5.30). */
     private static String clusterVersion(EtcdClient client, ClusterState state) {
-        List<String> found = new ArrayList<>();
-        state.members().stream()
+        return state.members().stream()
                 .filter(MemberState::healthy)
                 .flatMap(member -> member.endpoint().stream())
-                .limit(1)
                 .map(client::metrics)
                 .map(CLUSTER_VERSION::matcher)
                 .filter(Matcher::find)
-                .forEach(version -> found.add(version.group(1)));
-        return found.stream()
+                .map(version -> version.group(1))
                 .findFirst()
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.ERROR, "no member reports the version of the cluster", "status shows the members"));
