@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TutorialScriptsTest {
 
     private static final String BY_HAND = "#   ";
-    private static final ScriptVariables VARIABLES = new ScriptVariables(
-            Map.of("file", "cluster.yaml", "revision", "5", "members", "a=b"), Map.of("HOME", "/root"));
+    private static final ScriptVariables VARIABLES =
+            new ScriptVariables(Map.of("file", "cluster.yaml"), Map.of("HOME", "/root"));
 
     @TempDir
     private Path home;

@@ -74,6 +74,9 @@ class TutorialsE2E {
         if (tutorial.equals("003")) {
             oneLeaves(file);
         }
+        if (tutorial.equals("004")) {
+            restore(file);
+        }
         if (NOT_YAML.contains(tutorial)) {
             takeOffAndBringBack(file, List.copyOf(places.keySet()));
         }
@@ -86,6 +89,18 @@ class TutorialsE2E {
                         "-c",
                         "pgrep -x etcd; ls -d /etc/etcd/pki 2>/dev/null; getent group etcdctl; true"))
                 .isBlank();
+    }
+
+    private static void restore(Path file) throws Exception {
+        BuiltProgram.Result restored = quorate.run("-c", """
+                put state saved
+                snapshot save %1$s
+                put state later
+                recover restore %1$s --file %2$s --yes
+                get state
+                """.formatted(home.resolve("004.db"), file));
+
+        assertThat(restored.output()).as(restored.error()).endsWith("state\nsaved\n");
     }
 
     /** A member leaves, its host is provisioned again, and it joins the others in whatever form it is configured. */
