@@ -106,7 +106,7 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole) impleme
             if (!told.contains(row.target())) {
                 told.add(row.target());
                 out.words("could not look at " + row.target() + ": " + row.why());
-                row.changes().forEach(change -> out.change("    " + change.text()));
+                row.changes().forEach(change -> show(change, out));
             }
         }
     }
@@ -115,7 +115,7 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole) impleme
         for (AlikeRows alike : AlikeRows.of(rows(PlanRow.State.REFUSED), names)) {
             PlanRow row = alike.first();
             out.words("cannot %s on %s: %s".formatted(row.step(), String.join(", ", alike.targets()), row.why()));
-            row.changes().forEach(change -> out.change("    " + change.text()));
+            row.changes().forEach(change -> show(change, out));
         }
     }
 
@@ -127,7 +127,16 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole) impleme
                     "    + %d lines, which --full shows".formatted(row.changes().size()));
             return;
         }
-        row.changes().forEach(change -> out.change("    " + change.text()));
+        row.changes().forEach(change -> show(change, out));
+    }
+
+    /** The lines of a file are shown as they are; a terminal wraps anything else between words. */
+    static void show(Change change, LineSink out) {
+        if (change instanceof Change.LineChange) {
+            out.change("    " + change.text());
+        } else {
+            out.words("    " + change.text());
+        }
     }
 
     private boolean isLongFile(AlikeRows alike) {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.output.OutputFormat;
+import dev.quorate.output.Surface;
+import dev.quorate.output.ViewWriter;
 import dev.quorate.plan.Change;
 import dev.quorate.plan.Plan;
 import dev.quorate.plan.PlanListener;
@@ -189,6 +192,21 @@ class PlanViewTest {
                         "    make room",
                         "write unit on etcd1: it is missing",
                         "1 to do, 0 done already, 1 refused, 1 not looked at");
+    }
+
+    @Test
+    void aTerminalWrapsChangesBetweenWords() {
+        Step step = new Found(
+                "issue", "prod", StepState.needed("due", List.of("etcd1-server, etcd2-server, etcd3-server")));
+        PlanReport report = new PlanRunner(Clock.systemUTC(), 1)
+                .preview(new Plan("renew", "", List.of(Stage.of(step))), PlanListener.NONE);
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+
+        new ViewWriter(screen, Surface.terminal(40))
+                .write(new PlanView(report, OwnNames.NONE, false), OutputFormat.AUTO);
+
+        assertThat(screen.toString(StandardCharsets.UTF_8).lines())
+                .containsSequence("    etcd1-server, etcd2-server,", "    etcd3-server");
     }
 
     private static StepState configured(String name, String address) {
