@@ -107,7 +107,7 @@ final class CallFailures {
         return new Failure(
                 "etcdserver: no leader: " + endpoint
                         + " knows of none, so the cluster has lost its quorum or is electing",
-                "start the members that are down: endpoint status shows who answers; get --consistency=s still reads",
+                "run recover to see which members are down and what to do; get --consistency=s still reads",
                 ExitCode.BAD_CONNECTION);
     }
 

@@ -179,7 +179,7 @@ final class EndpointProbe {
     private static EndpointProblem frozen() {
         return new EndpointProblem(
                 "it accepts connections but does not answer: the process hangs",
-                "is etcd there paused, or its disk or host overloaded? check systemctl status etcd and its log",
+                "etcd there is paused, overloaded, or waiting for a quorum since its start; run recover to find out",
                 EndpointProblem.Kind.UNANSWERED);
     }
 
