@@ -83,6 +83,13 @@ class ExplainIT {
     }
 
     @Test
+    void aDryRunSavesNoContext() {
+        assertThat(run("context save rehearsed --dry-run").status()).isZero();
+
+        assertThat(run("context list").output()).doesNotContain("rehearsed");
+    }
+
+    @Test
     void aDryRunRenewsNoLease() {
         assertThat(run("lease keep-alive 1f --once --dry-run").error().getFirst())
                 .contains("Lease.LeaseKeepAlive was not sent");

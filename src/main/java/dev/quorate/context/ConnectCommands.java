@@ -46,7 +46,8 @@ public final class ConnectCommands implements CommandGroup {
     }
 
     private void connect(Invocation line) throws Exception {
-        Connected connected = connector.connect(String.join(",", line.get(ENDPOINTS)), line.get(SAVE));
+        Connected connected = connector.connect(
+                String.join(",", line.get(ENDPOINTS)), line.get(SAVE).filter(_ -> !line.dryRun()));
         line.print(connected.view());
         connector.warning().ifPresent(line::note);
         connected.note().ifPresent(line::note);

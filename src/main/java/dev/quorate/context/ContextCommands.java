@@ -76,7 +76,7 @@ public final class ContextCommands implements CommandGroup {
                 declare("context save", "Saves the current connection as a context")
                         .example("context save staging")
                         .arguments(NEW_NAME)
-                        .runs(this::save),
+                        .runsUnlessDryRun(this::save),
                 declare("context delete", "Deletes a saved context; its history, PKI and cluster file are kept")
                         .example("context delete staging")
                         .arguments(NAME)
@@ -90,14 +90,22 @@ public final class ContextCommands implements CommandGroup {
     private void use(Invocation line) {
         connections.forgetPasswords();
         if (line.get(NONE)) {
-            contexts.forgetCurrent();
-            sessions.change(resolver.withoutContext(sessions.standing()));
+            useNone(line);
             return;
         }
         Context context = contexts.get(line.get(WHICH).orElseThrow(ContextCommands::noName));
-        contexts.use(context.name());
+        if (!line.dryRun()) {
+            contexts.use(context.name());
+        }
         sessions.change(resolver.using(sessions.standing(), context));
         line.note("using " + context.name() + ": " + sessions.standing().endpointList());
+    }
+
+    private void useNone(Invocation line) {
+        if (!line.dryRun()) {
+            contexts.forgetCurrent();
+        }
+        sessions.change(resolver.withoutContext(sessions.standing()));
     }
 
     private void list(Invocation line) {
