@@ -72,6 +72,23 @@ class RecoverIT {
     }
 
     @Test
+    @Order(1)
+    void doesNotReplaceACaThatAllMembersWorkWith() throws Exception {
+        Path pki = cluster.known().pki(Clock.systemUTC()).directory();
+        Path inUse = Files.move(pki, home.resolve("pki-in-use"));
+        try {
+            type("pki init");
+
+            assertThat(run("recover certificates --yes").error())
+                    .anyMatch(line -> line.contains("is not the one in use on etcd1, etcd2, etcd3"));
+        } finally {
+            Files.move(pki, home.resolve("other-pki"));
+            Files.move(inUse, pki);
+        }
+        assertThat(type("get kept")).contains(VALUE);
+    }
+
+    @Test
     @Order(2)
     void rebuildsAMemberThatServesWrongDataButNoOther() throws Exception {
         cluster.host("etcd2").services().stop("etcd");

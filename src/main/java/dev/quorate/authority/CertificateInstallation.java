@@ -11,11 +11,13 @@ import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeFile;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.node.OutdatedProcess;
+import dev.quorate.provision.node.RestartCause;
 import dev.quorate.provision.step.certificate.DistributeCertificates;
 import dev.quorate.provision.step.certificate.RecordInstallations;
 import dev.quorate.provision.step.member.ExpectedVotes;
 import dev.quorate.provision.step.member.RestartMember;
 import dev.quorate.provision.step.member.RestartRules;
+import dev.quorate.provision.step.member.RestartSilentMember;
 import dev.quorate.provision.step.member.StartMember;
 import dev.quorate.spec.ClusterCertificates;
 import java.nio.file.Path;
@@ -91,19 +93,34 @@ final class CertificateInstallation {
         return Stage.oneByOne(distributions.keySet(), layout -> restart(layout, rules));
     }
 
+    /**
+     * Restarts at once the members that do not answer and were started with another CA. Other members are left alone: a firewall
+     * may hide members that serve from this machine.
+     */
+    Stage restartSilent() {
+        return Stage.parallel(
+                distributions.keySet(),
+                layout -> new RestartSilentMember(
+                        layout.node(), cluster.etcd(List.of(layout)), RestartCause.first(causes(layout))));
+    }
+
     private RestartMember restart(NodeLayout layout, RestartRules rules) {
+        return new RestartMember(
+                layout.node(),
+                causes(layout),
+                cluster.etcd(),
+                new ExpectedVotes(OperationContext.nodes(List.copyOf(distributions.keySet())), List.of()),
+                rules);
+    }
+
+    private List<RestartCause> causes(NodeLayout layout) {
         Node node = layout.node();
         Path trusted = new ClusterCertificates(layout.spec()).authority();
         Awaited change = new Awaited(
                 Objects.requireNonNull(distributions.get(layout)),
                 "the authority it trusts changes",
                 each -> each.isOf(trusted));
-        return new RestartMember(
-                node,
-                List.of(new AwaitedChanges(node, List.of(change)), new OutdatedProcess(node, List.of(trusted))),
-                cluster.etcd(),
-                new ExpectedVotes(OperationContext.nodes(List.copyOf(distributions.keySet())), List.of()),
-                rules);
+        return List.of(new AwaitedChanges(node, List.of(change)), new OutdatedProcess(node, List.of(trusted)));
     }
 
     /** Checks by TLS handshakes that members serve the certificates they were given. */

@@ -13,10 +13,10 @@ import dev.quorate.pki.store.PkiStore;
 import dev.quorate.pki.store.StoreRenewals;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
-import dev.quorate.plan.StepState;
+import dev.quorate.provision.found.CheckAuthority;
+import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.step.certificate.IssueCertificates;
 import dev.quorate.provision.step.member.RestartRules;
-import dev.quorate.provision.step.member.RestartSilentMember;
 import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.x509.CertificateRequest;
@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gives all members valid certificates of the CA on this machine, whatever they have now, and whether or not the cluster serves.
+ * Gives all members valid certificates of the CA on this machine, whether or not the cluster serves.
  * An expired CA is renewed with its key, so that certificates that it signed for clients stay valid.
  *
  * @param newAuthority whether to create a CA if the key of the cluster's is not on this machine
@@ -72,6 +72,7 @@ record RecoverCertificates(boolean newAuthority, PassphraseSource passphrases, C
         CertificateInstallation installation = CertificateInstallation.ofAll(
                 context, ClientSettings.authority(cluster.spec(), context.pki()), () -> awaited(cluster));
         return List.of(
+                checkAuthority(context),
                 Stage.of(new StoreStep(
                         IssueCertificates.TITLE,
                         cluster.spec().name(),
@@ -80,16 +81,19 @@ record RecoverCertificates(boolean newAuthority, PassphraseSource passphrases, C
                         () -> issue(cluster))),
                 installation.distribute(),
                 installation.record(),
-                Stage.parallel(
-                        context.current(),
-                        member -> new RestartSilentMember(
-                                member.node(),
-                                context.etcd(List.of(member)),
-                                () -> StepState.needed("unless it answers with its new certificates"))),
+                installation.restartSilent(),
                 installation.start(),
                 Stage.of(context.awaitHealthy()),
                 installation.restart(RestartRules.allowing(true)),
                 installation.check());
+    }
+
+    /** If all members work with another CA, the one on this machine is out of date, and would lock their clients out. */
+    private Stage checkAuthority(OperationContext context) {
+        List<NodeLayout> members = context.current();
+        return Stage.of(new CheckAuthority(
+                        context.spec().name(), members, context.pki(), clock, Math.max(0, members.size() - 1)))
+                .onlyIf(!newAuthority && context.pki().hasAuthority());
     }
 
     private static boolean signs(PkiStore store) {
@@ -151,7 +155,7 @@ record RecoverCertificates(boolean newAuthority, PassphraseSource passphrases, C
     @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption(
-                "members will have the certificates of this machine and trust only its CA; no data is lost");
+                "members will have the certificates of this machine and trust only its CA; those that trusted another are restarted; no data is lost");
     }
 
     @Override

@@ -99,12 +99,8 @@ public record MemberSteps(
     Step restartIfSilent(OperationContext cluster) {
         RunningCluster all = cluster.etcd();
         return new RestartSilentMember(layout.node(), cluster.etcd(List.of(layout)), () -> {
-            for (RestartCause cause : restartCauses()) {
-                if (cause.look() instanceof StepState.Needed outdated) {
-                    return servesWithoutIt(all) ? outdated : StepState.done();
-                }
-            }
-            return StepState.done();
+            StepState state = RestartCause.first(restartCauses()).look();
+            return state instanceof StepState.Needed && servesWithoutIt(all) ? state : StepState.done();
         });
     }
 

@@ -179,7 +179,12 @@ public record OperationContext(
     /** Checks that the members trust the CA of this machine. Left out until there are both. */
     public Stage checkAuthority() {
         boolean imported = spec().certificates().authority().source().isPresent() && !keepsCertificates();
-        return Stage.of(new CheckAuthority(spec().name(), current(), pki(), tools.clock()))
+        return Stage.of(new CheckAuthority(
+                        spec().name(),
+                        current(),
+                        pki(),
+                        tools.clock(),
+                        current().size() / 2))
                 .onlyIf(!cluster.isNew() && (pki().hasAuthority() || imported));
     }
 

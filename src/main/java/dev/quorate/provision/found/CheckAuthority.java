@@ -13,11 +13,13 @@ import java.util.List;
 
 /**
  * Refuses to install certificates of a CA that members do not trust, and a CA that does not cover the certificates they use:
- * members would refuse each other. If only a minority of the hosts has another CA, installing repairs them.
+ * members would refuse each other.
  *
  * @param store has the CA that signs on this machine
+ * @param tolerated maximum number of members with another CA; installing repairs them
  */
-public record CheckAuthority(String cluster, List<NodeLayout> members, PkiStore store, Clock clock) implements Step {
+public record CheckAuthority(String cluster, List<NodeLayout> members, PkiStore store, Clock clock, int tolerated)
+        implements Step {
     private static final int HOSTS_AT_ONCE = 16;
 
     public CheckAuthority {
@@ -48,7 +50,7 @@ public record CheckAuthority(String cluster, List<NodeLayout> members, PkiStore 
                         .stream()
                         .flatMap(List::stream)
                         .toList();
-        if (foreign.size() <= members.size() / 2) {
+        if (foreign.size() <= tolerated) {
             return StepState.done();
         }
         return StepState.blocked(

@@ -1,6 +1,7 @@
 package dev.quorate.provision.node;
 
 import dev.quorate.plan.StepState;
+import java.util.List;
 
 /** A possible reason to restart a running member. */
 @FunctionalInterface
@@ -8,4 +9,16 @@ public interface RestartCause {
 
     /** Done if no restart is needed, Needed with the reason if one is. Changes nothing. */
     StepState look() throws InterruptedException;
+
+    /** The first of {@code causes} that is known to need a restart. */
+    static RestartCause first(List<RestartCause> causes) {
+        return () -> {
+            for (RestartCause cause : causes) {
+                if (cause.look() instanceof StepState.Needed needed) {
+                    return needed;
+                }
+            }
+            return StepState.done();
+        };
+    }
 }
