@@ -19,7 +19,9 @@ public final class History {
     private final Sessions sessions;
     private final Clock clock;
     private final Supplier<SafeText> text;
-    private @Nullable String last;
+    private @Nullable Stored last;
+
+    private record Stored(Path file, HistoryEntry entry) {}
 
     /** @param text writes lines without their secrets */
     public History(QuorateHome home, Sessions sessions, Clock clock, Supplier<SafeText> text) {
@@ -54,12 +56,23 @@ public final class History {
     /** Stores {@code line} without its secrets, unless it is the same as the previous one. */
     public void add(String line) {
         String safe = safe(line);
-        if (safe.equals(last)) {
-            return;
+        if (last == null || !last.entry.line().equals(safe) || !last.file.equals(path())) {
+            last = new Stored(path(), new HistoryEntry(clock.instant(), safe));
+            append(last.file, last.entry);
         }
-        last = safe;
+    }
+
+    /** Notes that {@code line} failed with {@code status}, if it is the one that was stored last. */
+    public void failed(String line, int status) {
+        if (last != null && last.entry.line().equals(safe(line))) {
+            append(last.file, new HistoryEntry(last.entry.time(), last.entry.line(), status));
+            last = null;
+        }
+    }
+
+    private void append(Path file, HistoryEntry entry) {
         try {
-            new HistoryFile(path()).append(new HistoryEntry(clock.instant(), safe));
+            new HistoryFile(file).append(entry);
         } catch (UncheckedIOException e) {
             last = null;
         }

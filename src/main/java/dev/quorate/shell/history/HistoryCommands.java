@@ -28,7 +28,8 @@ public final class HistoryCommands implements CommandGroup {
                     Each cluster has its own history. Lines that begin with a space are not kept. Passwords are \
                     replaced by ***, and so are values put under keys that contain secret, token, password or a similar \
                     word: set secret-words changes these words, set history-values off keeps no values at all. \
-                    Ctrl-R searches the history.
+                    A line that failed is shown with its exit status. Ctrl-R searches the history; after a few \
+                    words, it finds the lines that contain all of them, in any order.
                     """)
                 .arguments(COUNT)
                 .runs(this::list));

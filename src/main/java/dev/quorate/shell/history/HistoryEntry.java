@@ -4,12 +4,20 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
 
-/** @param line as typed, with secrets replaced; may contain line ends */
-public record HistoryEntry(Instant time, String line) {
+/**
+ * @param line as typed, with secrets replaced; may contain line ends
+ * @param status the exit status if the line failed, otherwise 0
+ */
+public record HistoryEntry(Instant time, String line, int status) {
 
-    /** One line of a file: seconds since 1970, a space, and the line with its line ends as {@code \n}. */
+    public HistoryEntry(Instant time, String line) {
+        this(time, line, 0);
+    }
+
+    /** One line of a file: seconds since 1970, {@code :STATUS} if it failed, a space, and the escaped line. */
     String format() {
-        return time.getEpochSecond() + " " + line.replace("\\", "\\\\").replace("\n", "\\n");
+        return time.getEpochSecond() + (status == 0 ? "" : ":" + status) + " "
+                + line.replace("\\", "\\\\").replace("\n", "\\n");
     }
 
     /** Empty if {@code text} is not an entry, such as the rest of one that was cut off. */
@@ -19,8 +27,10 @@ public record HistoryEntry(Instant time, String line) {
             return Optional.empty();
         }
         try {
-            Instant time = Instant.ofEpochSecond(Long.parseLong(text, 0, blank, 10));
-            return Optional.of(new HistoryEntry(time, unescape(text, blank + 1)));
+            int colon = text.lastIndexOf(':', blank);
+            Instant time = Instant.ofEpochSecond(Long.parseLong(text, 0, colon < 0 ? blank : colon, 10));
+            int status = colon < 0 ? 0 : Integer.parseInt(text, colon + 1, blank, 10);
+            return Optional.of(new HistoryEntry(time, unescape(text, blank + 1), status));
         } catch (NumberFormatException | DateTimeException e) {
             return Optional.empty();
         }

@@ -10,6 +10,7 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,9 +61,21 @@ public final class HistoryFile {
         try (var channel = Files.newByteChannel(path);
                 var reader = new BufferedReader(Channels.newReader(channel, decoder, -1));
                 Stream<String> lines = reader.lines()) {
-            return lines.map(HistoryEntry::parse).flatMap(Optional::stream).toList();
+            List<HistoryEntry> entries = new ArrayList<>();
+            lines.map(HistoryEntry::parse).flatMap(Optional::stream).forEach(entry -> add(entries, entry));
+            return entries;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A line is stored before it runs, and again with its status if it fails. */
+    private static void add(List<HistoryEntry> entries, HistoryEntry entry) {
+        int started = entry.status() == 0 ? -1 : entries.lastIndexOf(new HistoryEntry(entry.time(), entry.line()));
+        if (started < 0) {
+            entries.add(entry);
+        } else {
+            entries.set(started, entry);
         }
     }
 

@@ -23,6 +23,7 @@ record HistoryView(List<HistoryEntry> entries, int first) implements View {
                 .map(entry -> Tree.fields()
                         .put("time", entry.time().toString())
                         .put("line", entry.line())
+                        .putUnlessZero("status", entry.status())
                         .build())
                 .toList());
     }
@@ -31,16 +32,19 @@ record HistoryView(List<HistoryEntry> entries, int first) implements View {
     public Table table() {
         List<List<String>> rows = new ArrayList<>();
         for (HistoryEntry entry : entries) {
-            rows.add(List.of(String.valueOf(first + rows.size()), entry.time().toString(), entry.line()));
+            rows.add(List.of(
+                    String.valueOf(first + rows.size()), entry.time().toString(), entry.line(), failure(entry)));
         }
-        return Table.leftAligned(List.of("number", "time", "line"), rows);
+        return Table.leftAligned(List.of("number", "time", "line", "failed"), rows);
     }
 
     @Override
     public void lines(LineSink out) {
         int number = first;
         for (HistoryEntry entry : entries) {
-            out.line(String.format("%5d  ", number++) + entry.line());
+            out.line(String.format("%5d  ", number++)
+                    + entry.line()
+                    + (entry.status() == 0 ? "" : "  # " + failure(entry)));
         }
     }
 
@@ -50,5 +54,9 @@ record HistoryView(List<HistoryEntry> entries, int first) implements View {
             out.line("\"Time\" : \"" + entry.time() + "\"");
             out.line("\"Line\" : " + GoText.quote(entry.line()));
         }
+    }
+
+    private static String failure(HistoryEntry entry) {
+        return entry.status() == 0 ? "" : "status " + entry.status();
     }
 }

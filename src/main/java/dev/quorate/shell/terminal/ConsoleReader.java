@@ -67,6 +67,7 @@ final class ConsoleReader extends LineReaderImpl {
     private static final int LONGEST_KEY_MILLISECONDS = 500;
 
     private final ReaderHistory ownHistory;
+    private final WordSearch search;
     private final LineHints hints;
     private final Fence fence;
     private final TerminalStyle look;
@@ -79,6 +80,7 @@ final class ConsoleReader extends LineReaderImpl {
             throws IOException {
         super(terminal, "quorate");
         this.ownHistory = history;
+        this.search = new WordSearch(history);
         this.hints = assistance.hints();
         this.completion = assistance.completion();
         this.fence = assistance.fence();
@@ -111,6 +113,7 @@ final class ConsoleReader extends LineReaderImpl {
             return readPlainly(prompt.toString());
         }
         completion.prepare();
+        search.reset();
         return readLine(null, null, VISIBLE, null);
     }
 
@@ -288,14 +291,26 @@ final class ConsoleReader extends LineReaderImpl {
         return found.pending() && found.list().isEmpty();
     }
 
+    @Override
+    protected boolean historyIncrementalSearchBackward() {
+        if (buf.toString().isBlank()) {
+            return super.historyIncrementalSearchBackward();
+        }
+        Optional<String> found = search.next(buf.toString());
+        found.ifPresent(this::replaceLine);
+        return found.isPresent();
+    }
+
+    private void replaceLine(String line) {
+        buf.clear();
+        buf.write(line);
+    }
+
     /** Puts the edited text on the line, so that the operator sees it again before Enter runs it. */
     @Override
     protected boolean editAndExecute() {
         Optional<String> edited = fence.guard(() -> edit(buf.toString()), Optional.<String>empty());
-        edited.ifPresent(line -> {
-            buf.clear();
-            buf.write(line);
-        });
+        edited.ifPresent(this::replaceLine);
         redrawLine();
         return edited.isPresent();
     }

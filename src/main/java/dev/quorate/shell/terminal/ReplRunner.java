@@ -178,6 +178,14 @@ public final class ReplRunner implements InteractiveConsole {
         }
 
         private Outcome runTyped(String typed) {
+            Outcome outcome = runIfAllowed(typed);
+            if (!outcome.succeeded()) {
+                fence.guard(() -> history.failed(typed.strip(), outcome.status()));
+            }
+            return outcome;
+        }
+
+        private Outcome runIfAllowed(String typed) {
             if (passwords.suspects(typed)) {
                 TerminalText.line(
                         terminal, "not a command, and not kept, as it may be a password; log in with set user NAME");

@@ -55,6 +55,19 @@ class HistoryTest {
     }
 
     @Test
+    void keepsTheStatusOfALineThatFailedButOfNoLineThatIsNotStored() {
+        History history = history();
+
+        history.add("get a:1");
+        history.failed("get a:1", 2);
+        history.add("get a:1");
+        history.failed("not stored", 128);
+
+        assertThat(history.entries())
+                .containsExactly(new HistoryEntry(NOW, "get a:1", 2), new HistoryEntry(NOW, "get a:1"));
+    }
+
+    @Test
     void eachClusterHasItsOwn() {
         History history = history();
 

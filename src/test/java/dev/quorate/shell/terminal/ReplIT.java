@@ -295,6 +295,17 @@ class ReplIT extends SharedConsole {
     }
 
     @Test
+    void ctrlRFindsLinesByPartsOfTheirWordsInAnyOrder() throws Exception {
+        output("echo apple-pear");
+        clear();
+        output("echo Pear-and-apple");
+
+        console.type("pea appl").press(Key.CTRL_R).awaitCursorLine(PROMPT + " echo Pear-and-apple");
+        console.press(Key.CTRL_R).awaitCursorLine(PROMPT + " echo apple-pear");
+        console.press(Key.CTRL_C).awaitCursorLine(PROMPT);
+    }
+
+    @Test
     void outputWithoutLineEndIsKept() throws Exception {
         assertThat(output("unended")).isEqualTo("no line end");
     }
