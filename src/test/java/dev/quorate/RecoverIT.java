@@ -107,6 +107,15 @@ class RecoverIT {
     }
 
     @Test
+    @Order(2)
+    void rebuildsALeaderThatHasJustCrashed() throws Exception {
+        String leader = cluster.state().leader().orElseThrow().name();
+        cluster.host(leader).services().kill("etcd");
+
+        assertThat(type("recover member " + leader + " --yes; get kept")).contains(VALUE);
+    }
+
+    @Test
     @Order(3)
     @Tag("long")
     void replacesACaWhoseKeyIsLostOnlyIfToldTo() throws Exception {

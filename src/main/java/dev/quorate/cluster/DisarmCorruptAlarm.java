@@ -2,13 +2,19 @@ package dev.quorate.cluster;
 
 import dev.quorate.etcd.Alarm;
 import dev.quorate.etcd.EtcdClient;
+import dev.quorate.health.MemberState;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
+import dev.quorate.time.Polling;
+import java.time.Duration;
 import java.util.List;
 
 /** Disarms the alarm CORRUPT, with which etcd refuses all reads and writes. */
 record DisarmCorruptAlarm(RunningCluster cluster) implements Step {
+
+    private static final Duration ELECTION = Duration.ofSeconds(5);
+
     @Override
     public String title() {
         return "disarm alarm CORRUPT";
@@ -20,8 +26,14 @@ record DisarmCorruptAlarm(RunningCluster cluster) implements Step {
     }
 
     @Override
-    public StepState inspect() {
+    public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
+            // Even listing alarms goes through raft. A request that is forwarded to a dead leader is never answered.
+            new Polling(cluster.patience().pause(), ELECTION, cluster.patience().interval())
+                    .until(() -> RunningCluster.look(client)
+                            .leader()
+                            .filter(MemberState::healthy)
+                            .isPresent());
             return raised(client).isEmpty() ? StepState.done() : StepState.needed("it stops reads and writes");
         }
     }
