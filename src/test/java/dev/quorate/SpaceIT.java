@@ -101,13 +101,13 @@ class SpaceIT {
                         EtcdCluster.of(EtcdBinaries.V3_5).members(3).with(QUOTA).start();
                 EtcdClient client = new JetcdClients().connect(etcd.settings())) {
             List<String> written = new ArrayList<>();
-            try (SteadyWriter writer = new SteadyWriter(new JetcdClients(), etcd.settings(), "steady/1/")) {
+            try (SteadyWriter writer = SteadyWriter.impatient(new JetcdClients(), etcd.settings(), "steady/1/")) {
                 fill(etcd);
                 Result recovered = run(etcd, "space", "recover", "--yes");
                 assertThat(recovered.status()).as(recovered.error().toString()).isZero();
                 written.addAll(writer.end());
             }
-            try (SteadyWriter writer = new SteadyWriter(new JetcdClients(), etcd.settings(), "steady/2/")) {
+            try (SteadyWriter writer = SteadyWriter.impatient(new JetcdClients(), etcd.settings(), "steady/2/")) {
                 Result defragmented = run(etcd, "defrag", "--when", "fragmented >= 0%", "--yes");
                 assertThat(defragmented.error())
                         .anyMatch(line -> line.startsWith("defrag --rolling: done, 3 steps made changes"));

@@ -100,7 +100,7 @@ class MoveMembersIT {
 
     private static void assertKeepsWrites(UnaryOperator<ClusterSpec> change) throws InterruptedException {
         try (SteadyWriter writer =
-                new SteadyWriter(new JetcdClients(), cluster.settings(), "moved/" + System.nanoTime() + "/")) {
+                SteadyWriter.impatient(new JetcdClients(), cluster.settings(), "moved/" + System.nanoTime() + "/")) {
             cluster.changed(change);
             Interruptions interruptions = new Interruptions();
             interruptions.runToTheEnd(listener -> cluster.operations()

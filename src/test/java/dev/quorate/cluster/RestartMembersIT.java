@@ -56,7 +56,7 @@ class RestartMembersIT {
         String leader = leader();
         List<String> order = new ArrayList<>();
 
-        try (SteadyWriter writer = new SteadyWriter(new JetcdClients(), cluster.settings(), "rolling-")) {
+        try (SteadyWriter writer = SteadyWriter.impatient(new JetcdClients(), cluster.settings(), "rolling-")) {
             restart(SOAKING, new Restarts(order, () -> {}));
             assertThat(cluster.missing(writer.end())).isEmpty();
             assertThat(writer.longestGap()).isLessThan(Duration.ofSeconds(5));

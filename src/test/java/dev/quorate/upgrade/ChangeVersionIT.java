@@ -34,7 +34,7 @@ class ChangeVersionIT {
     void goesUpAndDownWithoutLosingAnAcknowledgedWrite() throws Exception {
         try (LocalCluster cluster = LocalCluster.of(directory, 3)) {
             cluster.up();
-            try (SteadyWriter writer = new SteadyWriter(new JetcdClients(), cluster.settings(), "ladder-")) {
+            try (SteadyWriter writer = SteadyWriter.impatient(new JetcdClients(), cluster.settings(), "ladder-")) {
                 change(cluster, EtcdBinaries.V3_6, Direction.UP);
                 change(cluster, EtcdBinaries.V3_7, Direction.UP);
                 assertThatThrownBy(() -> change(cluster, EtcdBinaries.V3_5, Direction.DOWN))

@@ -54,6 +54,16 @@ public final class SteadyWriter implements AutoCloseable {
         }
     }
 
+    /**
+     * A writer for tests of the longest gap, which repeats a write after a second. etcd drops a write that reaches a leader
+     * during its handover without an answer, so with a longer timeout the gap would be that timeout.
+     */
+    public static SteadyWriter impatient(EtcdClientFactory clients, EtcdSettings settings, String prefix)
+            throws InterruptedException {
+        var timeouts = new EtcdSettings.Timeouts(settings.timeouts().dial(), Duration.ofSeconds(1));
+        return new SteadyWriter(clients, settings.withTimeouts(timeouts), prefix);
+    }
+
     private void write() {
         long start = System.nanoTime();
         long last = start;
