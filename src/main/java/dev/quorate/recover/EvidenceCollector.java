@@ -116,8 +116,9 @@ final class EvidenceCollector {
         try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock))) {
             Endpoints endpoints = assessed.unknown().isPresent() ? overSsh(layouts) : endpoints(assessed);
             Map<String, Answer<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
+            // A member that has not noticed the loss of the quorum yet looks healthy, and may have the only data.
             List<NodeLayout> broken = layouts.stream()
-                    .filter(layout -> !serves(endpoints, layout))
+                    .filter(layout -> !endpoints.quorum() || !serves(endpoints, layout))
                     .filter(layout -> answer(found, layout).value().isPresent())
                     .toList();
 

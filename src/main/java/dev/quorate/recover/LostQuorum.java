@@ -38,10 +38,14 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
             return startable();
         }
         if (!are(MemberCondition.UNREADABLE).isEmpty()) {
-            return unreadable();
+            return unreadable(are(MemberCondition.UNREADABLE));
         }
         if (evidence.survivor().isPresent()) {
             return lost(evidence.survivor().get(), atBest);
+        }
+        List<MemberEvidence> answering = evidence.members(MemberCondition::canVote);
+        if (!answering.isEmpty()) {
+            return unreadable(answering);
         }
         return evidence.members(MemberCondition::needsData).isEmpty() ? unknown() : dataLost();
     }
@@ -93,8 +97,8 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
     }
 
     /** What is lost depends on the data of all members, so nothing is given up before it is known. */
-    private Assessment unreadable() {
-        String names = names(are(MemberCondition.UNREADABLE));
+    private Assessment unreadable(List<MemberEvidence> unread) {
+        String names = names(unread);
         return assessment(
                 ClusterCondition.UNREADABLE,
                 List.of(new Advice("", "make the files of " + names + " readable, then run recover again")));

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param listed whether it is in the member list; true as well if there is no member list
  * @param host empty if its host does not answer, or is not known
  * @param trouble why its host does not answer, or why its files cannot be read; empty if all is well, or the host is not known
- * @param findings empty if it serves, its host does not answer, or its files cannot be read
+ * @param findings empty if it serves with a quorum, its host does not answer, or its files cannot be read
  */
 record MemberEvidence(
         String name,

@@ -202,6 +202,17 @@ class AssessorTest {
     }
 
     @Test
+    void neverCallsDataLostWhileAMemberAnswers() {
+        assertThat(new BrokenCluster()
+                        .serving()
+                        .withoutData()
+                        .withoutData()
+                        .assessment()
+                        .condition())
+                .isEqualTo(ClusterCondition.UNREADABLE);
+    }
+
+    @Test
     void givesNothingUpBeforeAllDataIsRead() {
         Assessment assessment =
                 new BrokenCluster().stopped(2, 9).unreadable().withoutData().assessment();

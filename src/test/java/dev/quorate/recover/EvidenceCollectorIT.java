@@ -45,7 +45,7 @@ class EvidenceCollectorIT {
 
     @Test
     void followsAClusterFromHealthToTheLossOfItsData() throws Exception {
-        assertThat(assess().condition()).isEqualTo(ClusterCondition.HEALTHY);
+        assertThat(assess(cluster, directory).condition()).isEqualTo(ClusterCondition.HEALTHY);
 
         kill("etcd3");
         expect(ClusterCondition.DEGRADED, "cluster up");
@@ -71,6 +71,23 @@ class EvidenceCollectorIT {
         expect(ClusterCondition.DATA_LOST, "recover restore FILE");
     }
 
+    /** Until an election timeout has passed, the last member still names a leader. */
+    @Test
+    void findsTheSurvivorThatHasNotNoticedTheLossYet(@TempDir Path home) throws Exception {
+        try (LocalCluster other = LocalCluster.of(home, 3)) {
+            other.up();
+            assertThat(assess(other, home).condition()).isEqualTo(ClusterCondition.HEALTHY);
+            for (String member : List.of("etcd2", "etcd3")) {
+                other.host(member)
+                        .services()
+                        .kill(other.known().spec().service().unit());
+                Files.move(other.host(member).root().resolve("var/lib/etcd/member"), home.resolve(member + "-lost"));
+            }
+
+            assertThat(assess(other, home).advice().getFirst().command()).isEqualTo("recover force-new-cluster");
+        }
+    }
+
     /** Nothing but an endpoint is known, and it does not let us in. */
     @Test
     void seesThatACertificateHasExpiredFromOutside() throws Exception {
@@ -79,7 +96,7 @@ class EvidenceCollectorIT {
                         .serverCertificate(TestCertificates::expiredServer)
                         .start();
                 EtcdClient client = new JetcdClients().connect(etcd.settings())) {
-            Assessment assessment = Assessor.of(collector()
+            Assessment assessment = Assessor.of(collector(directory)
                     .of(new AssessedCluster(
                             "lab",
                             "",
@@ -94,16 +111,16 @@ class EvidenceCollectorIT {
     }
 
     private static Assessment expect(ClusterCondition condition, String command) throws InterruptedException {
-        Assessment assessment = assess();
+        Assessment assessment = assess(cluster, directory);
         assertThat(assessment.condition()).isEqualTo(condition);
         assertThat(assessment.advice().getFirst().command()).isEqualTo(command);
         return assessment;
     }
 
-    private static Assessment assess() throws InterruptedException {
+    private static Assessment assess(LocalCluster cluster, Path directory) throws InterruptedException {
         KnownCluster known = cluster.known();
         try (EtcdClient client = cluster.connect()) {
-            return Assessor.of(collector()
+            return Assessor.of(collector(directory)
                     .of(new AssessedCluster(
                             "lab",
                             "",
@@ -115,7 +132,7 @@ class EvidenceCollectorIT {
         }
     }
 
-    private static EvidenceCollector collector() {
+    private static EvidenceCollector collector(Path directory) {
         QuorateHome home = new QuorateHome(directory);
         return new EvidenceCollector(
                 LocalCluster.hosts(home),
