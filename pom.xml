@@ -393,7 +393,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${jvm.arguments}</argLine>
+          <!-- These tests create RSA keys, which is slow without the optimising compiler. -->
+          <argLine>${jvm.arguments} -XX:TieredStopAtLevel=4</argLine>
+          <forkCount>2</forkCount>
           <trimStackTrace>true</trimStackTrace>
         </configuration>
       </plugin>
