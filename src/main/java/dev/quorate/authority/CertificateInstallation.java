@@ -5,6 +5,7 @@ import dev.quorate.pki.store.PkiStore;
 import dev.quorate.plan.RememberingStep;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
+import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.AwaitedChanges;
 import dev.quorate.provision.node.AwaitedChanges.Awaited;
 import dev.quorate.provision.node.Node;
@@ -90,7 +91,18 @@ final class CertificateInstallation {
     }
 
     Stage restart(RestartRules rules) {
-        return Stage.oneByOne(distributions.keySet(), layout -> restart(layout, rules));
+        return Stage.oneByOne(distributions.keySet(), layout -> restart(layout, causes(layout), rules));
+    }
+
+    /** Like {@link #restart(RestartRules)}, but a dry run counts no votes: it would wait for each member that is still broken. */
+    Stage restartAfterRepair() {
+        return Stage.oneByOne(distributions.keySet(), layout -> {
+            List<RestartCause> causes = causes(layout);
+            RestartCause later = () -> causes.getFirst().look() instanceof StepState.Needed needed
+                    ? StepState.waiting(needed.why(), "wait until healthy")
+                    : StepState.done();
+            return restart(layout, List.of(later, causes.getLast()), RestartRules.allowing(true));
+        });
     }
 
     /**
@@ -104,15 +116,16 @@ final class CertificateInstallation {
                         layout.node(), cluster.etcd(List.of(layout)), RestartCause.first(causes(layout))));
     }
 
-    private RestartMember restart(NodeLayout layout, RestartRules rules) {
+    private RestartMember restart(NodeLayout layout, List<RestartCause> causes, RestartRules rules) {
         return new RestartMember(
                 layout.node(),
-                causes(layout),
+                causes,
                 cluster.etcd(),
                 new ExpectedVotes(OperationContext.nodes(List.copyOf(distributions.keySet())), List.of()),
                 rules);
     }
 
+    /** That its CA will change, which only a dry run finds, and that it has changed. */
     private List<RestartCause> causes(NodeLayout layout) {
         Node node = layout.node();
         Path trusted = new ClusterCertificates(layout.spec()).authority();

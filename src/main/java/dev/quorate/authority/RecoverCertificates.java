@@ -16,7 +16,6 @@ import dev.quorate.plan.Stage;
 import dev.quorate.provision.found.CheckAuthority;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.step.certificate.IssueCertificates;
-import dev.quorate.provision.step.member.RestartRules;
 import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.x509.CertificateRequest;
@@ -84,7 +83,7 @@ record RecoverCertificates(boolean newAuthority, PassphraseSource passphrases, C
                 installation.restartSilent(),
                 installation.start(),
                 Stage.of(context.awaitHealthy()),
-                installation.restart(RestartRules.allowing(true)),
+                installation.restartAfterRepair(),
                 installation.check());
     }
 
