@@ -36,7 +36,7 @@ class TerminalDriverTest {
     @Test
     void ctrlCIsASignalToTheProgram() throws Exception {
         try (TerminalDriver terminal = shell(
-                        "trap 'echo interrupted; exit 5' INT; echo ready; while :; do read x; done")
+                        "trap 'echo interrupted; exit 5' INT; echo ready; while :; do sleep 0.1; done")
                 .start()) {
             terminal.await("ready");
 
