@@ -1,8 +1,8 @@
 package dev.quorate.plan;
 
+import dev.quorate.time.DurationText;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 
 /** Reports a plan line by line: what was changed or would be changed, but not what is already done. */
@@ -23,9 +23,10 @@ public final class PlanLog implements PlanListener {
                 .map(outcome -> outcome.step().target())
                 .toList();
         if (!changed.isEmpty()) {
-            lines.accept("%s: %s (%s)".formatted(stage.title(), String.join(", ", changed), seconds(took)));
+            lines.accept(
+                    "%s: %s (%s)".formatted(stage.title(), String.join(", ", changed), DurationText.seconds(took)));
         } else if (took.compareTo(WORTH_TELLING) > 0) {
-            lines.accept("%s: nothing to do (%s)".formatted(stage.title(), seconds(took)));
+            lines.accept("%s: nothing to do (%s)".formatted(stage.title(), DurationText.seconds(took)));
         }
         outcomes.stream()
                 .filter(StepOutcome::changed)
@@ -57,7 +58,7 @@ public final class PlanLog implements PlanListener {
     public void planFinished(PlanReport report, Duration took) {
         String name = report.plan().name();
         if (report.changes() > 0) {
-            lines.accept("%s: done, %s (%s)".formatted(name, steps(report.changes()), seconds(took)));
+            lines.accept("%s: done, %s (%s)".formatted(name, steps(report.changes()), DurationText.seconds(took)));
         } else if (report.differs()) {
             lines.accept(name + ": nothing changed; the warnings need your attention");
         } else if (report.settled()) {
@@ -69,9 +70,5 @@ public final class PlanLog implements PlanListener {
 
     private static String steps(long count) {
         return count == 1 ? "1 step made changes" : count + " steps made changes";
-    }
-
-    private static String seconds(Duration took) {
-        return String.format(Locale.ROOT, "%.1f s", took.toMillis() / 1000.0);
     }
 }

@@ -1,12 +1,12 @@
 package dev.quorate.plan;
 
 import dev.quorate.concurrent.Daemons;
+import dev.quorate.time.DurationText;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
@@ -119,7 +119,7 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
     private void tell(StepOutcome outcome, String end) {
         String step =
                 "%s on %s".formatted(outcome.step().title(), outcome.step().target());
-        lines.accept("%s: %s (%s)".formatted(step, end, seconds(outcome.took())));
+        lines.accept("%s: %s (%s)".formatted(step, end, DurationText.seconds(outcome.took())));
     }
 
     @Override
@@ -139,9 +139,5 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
     @Override
     public void close() {
         looking.shutdownNow();
-    }
-
-    private static String seconds(Duration took) {
-        return String.format(Locale.ROOT, "%.1f s", took.toMillis() / 1000.0);
     }
 }

@@ -1,8 +1,8 @@
 package dev.quorate.snapshot;
 
+import dev.quorate.files.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -17,17 +17,9 @@ final class TrailingDigest {
 
     private static final int SECTOR = 512;
 
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Sha256.digest();
     private final ByteBuffer last = ByteBuffer.allocate(LENGTH);
     private long passed;
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     /** Whether a file of {@code size} bytes has a digest at its end. */
     static boolean within(long size) {

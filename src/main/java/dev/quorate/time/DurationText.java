@@ -1,8 +1,9 @@
 package dev.quorate.time;
 
 import java.time.Duration;
+import java.util.Locale;
 
-/** Formats durations as one would type them. */
+/** Formats durations for the operator. */
 public final class DurationText {
 
     private DurationText() {}
@@ -21,5 +22,10 @@ public final class DurationText {
     /** {@code 30d} for whole days, otherwise as in {@code 36h} or {@code 1h30m}. */
     public static String text(Duration length) {
         return length.equals(Duration.ofDays(length.toDays())) ? length.toDays() + "d" : GoDuration.brief(length);
+    }
+
+    /** Seconds with one decimal, for a time that was measured: {@code 2.5 s}. */
+    public static String seconds(Duration took) {
+        return String.format(Locale.ROOT, "%.1f s", took.toMillis() / 1000.0);
     }
 }

@@ -5,9 +5,9 @@ import dev.quorate.audit.AuditEvent;
 import dev.quorate.output.Table;
 import dev.quorate.output.TableView;
 import dev.quorate.output.Tree;
+import dev.quorate.time.DurationText;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 
 /** Entries of the audit log, the oldest first. */
 record AuditView(List<AuditEntry> entries) implements TableView {
@@ -33,7 +33,7 @@ record AuditView(List<AuditEntry> entries) implements TableView {
                 entry.event().kind().word(),
                 what(entry.event()),
                 Integer.toString(entry.status()),
-                took(entry));
+                DurationText.seconds(entry.took()));
     }
 
     private static String what(AuditEvent event) {
@@ -49,9 +49,5 @@ record AuditView(List<AuditEntry> entries) implements TableView {
 
     static String time(AuditEntry entry) {
         return entry.time().truncatedTo(ChronoUnit.SECONDS).toString();
-    }
-
-    static String took(AuditEntry entry) {
-        return String.format(Locale.ROOT, "%.1f s", entry.took().toMillis() / 1000.0);
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.output.Table;
 import dev.quorate.output.Tree;
 import dev.quorate.output.View;
 import dev.quorate.output.Visible;
+import dev.quorate.time.DurationText;
 import dev.quorate.time.GoDuration;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -79,7 +80,7 @@ record TimelineView(String cluster, List<AuditEntry> entries) implements View {
 
     private static String result(AuditEntry entry) {
         String failure = entry.status() == 0 ? "" : ", **failed** with status " + entry.status();
-        return " (" + AuditView.took(entry) + ")" + failure;
+        return " (" + DurationText.seconds(entry.took()) + ")" + failure;
     }
 
     /** Names and messages come from clusters and hosts, and must not become links, images or HTML. */

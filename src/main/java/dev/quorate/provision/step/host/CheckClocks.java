@@ -7,13 +7,13 @@ import dev.quorate.plan.StepState;
 import dev.quorate.remote.CommandResult;
 import dev.quorate.remote.Host;
 import dev.quorate.remote.ShellCommand;
+import dev.quorate.time.DurationText;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -125,9 +125,7 @@ public record CheckClocks(String cluster, List<Host> hosts, Clock clock) impleme
 
     private static String text(Duration by) {
         Duration size = by.abs();
-        String amount = size.toHours() >= 36
-                ? Math.round(size.toHours() / 24.0) + " days"
-                : String.format(Locale.ROOT, "%.1f s", size.toMillis() / 1000.0);
+        String amount = size.toHours() >= 36 ? Math.round(size.toHours() / 24.0) + " days" : DurationText.seconds(size);
         return amount + (by.isNegative() ? " behind" : " ahead");
     }
 
