@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import javax.net.SocketFactory;
@@ -14,6 +15,7 @@ import net.schmizz.sshj.Config;
 import net.schmizz.sshj.DefaultConfig;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.Factory;
+import net.schmizz.sshj.transport.cipher.Cipher;
 
 /** Creates sshj clients, configured to avoid sshj's pitfalls. */
 final class Clients {
@@ -62,13 +64,22 @@ final class Clients {
         DefaultConfig config = new DefaultConfig();
         config.setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
         config.setKeyExchangeFactories(without(config.getKeyExchangeFactories(), Clients::isWeakKeyExchange));
-        config.setCipherFactories(without(
-                config.getCipherFactories(),
-                name -> !name.startsWith("aes") && !name.startsWith("chacha20") || name.endsWith("-cbc")));
+        config.setCipherFactories(ciphers(config.getCipherFactories()));
         config.setMACFactories(without(config.getMACFactories(), name -> !name.startsWith("hmac-sha2")));
         config.setKeyAlgorithms(
                 without(config.getKeyAlgorithms(), name -> name.startsWith("ssh-dss") || name.startsWith("ssh-rsa")));
         return config;
+    }
+
+    /** The fastest cipher comes first: the server takes the first one that it knows. */
+    private static List<Factory.Named<Cipher>> ciphers(List<Factory.Named<Cipher>> known) {
+        List<Factory.Named<Cipher>> ciphers = new ArrayList<>(List.of(JdkGcmCipher.factory()));
+        ciphers.addAll(without(known, name -> isWeakCipher(name) || name.equals(JdkGcmCipher.NAME)));
+        return ciphers;
+    }
+
+    private static boolean isWeakCipher(String name) {
+        return name.endsWith("-cbc") || !(name.startsWith("aes") || name.startsWith("chacha20"));
     }
 
     private static boolean isWeakKeyExchange(String name) {
