@@ -145,6 +145,11 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
         }
 
         @Override
+        public void uploadTemporary(Path local, Path path) throws InterruptedException {
+            changing("copy " + local + " to " + path, () -> files.uploadTemporary(local, path));
+        }
+
+        @Override
         public void link(Path local, Path path) throws InterruptedException {
             changing("link " + path + " to " + local, () -> files.link(local, path));
         }

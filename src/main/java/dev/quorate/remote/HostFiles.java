@@ -71,6 +71,14 @@ public interface HostFiles {
     void upload(Path local, Path path, FileAccess access) throws InterruptedException;
 
     /**
+     * Copies a file that contains its own checksum and is deleted after use, such as a snapshot to restore. Only its owner can
+     * read it. Unlike {@link #upload}, this need not be atomic, checked or synced; {@code path} must not exist.
+     */
+    default void uploadTemporary(Path local, Path path) throws InterruptedException {
+        upload(local, path, FileAccess.PRIVATE);
+    }
+
+    /**
      * Installs a program from the operator's machine that nobody writes to: as a hard link if the file system allows it, else
      * as a copy.
      */

@@ -2,7 +2,6 @@ package dev.quorate.recover.plan;
 
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
-import dev.quorate.provision.node.Node;
 
 /**
  * Deletes what a completed recovery left on a host, except the old data.
@@ -10,7 +9,7 @@ import dev.quorate.provision.node.Node;
  * @param verified whether the new cluster is known to be complete, so that anything left can only be from an interrupted
  *     deletion
  */
-record ClearRemains(Node node, String mark, boolean verified) implements Step {
+record ClearRemains(StagedData data, boolean verified) implements Step {
 
     @Override
     public String title() {
@@ -19,12 +18,11 @@ record ClearRemains(Node node, String mark, boolean verified) implements Step {
 
     @Override
     public String target() {
-        return node.name();
+        return data.node().name();
     }
 
     @Override
     public StepState inspect() throws InterruptedException {
-        StagedData data = StagedData.of(node, mark);
         if (!data.hasRemains()) {
             return StepState.done();
         }
@@ -35,6 +33,6 @@ record ClearRemains(Node node, String mark, boolean verified) implements Step {
 
     @Override
     public void apply() throws InterruptedException {
-        StagedData.of(node, mark).clear();
+        data.clear();
     }
 }

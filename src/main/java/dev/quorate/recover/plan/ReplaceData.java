@@ -2,7 +2,6 @@ package dev.quorate.recover.plan;
 
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
-import dev.quorate.provision.node.Node;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -11,13 +10,11 @@ final class ReplaceData implements Step {
 
     static final String TITLE = "replace data";
 
-    private final Node node;
-    private final String mark;
+    private final StagedData data;
     private List<Path> parked = List.of();
 
-    ReplaceData(Node node, String mark) {
-        this.node = node;
-        this.mark = mark;
+    ReplaceData(StagedData data) {
+        this.data = data;
     }
 
     @Override
@@ -27,17 +24,16 @@ final class ReplaceData implements Step {
 
     @Override
     public String target() {
-        return node.name();
+        return data.node().name();
     }
 
     @Override
     public StepState inspect() throws InterruptedException {
-        StagedData data = StagedData.of(node, mark);
         return switch (data.progress()) {
             case REPLACED -> StepState.done("has its new data");
             case NOTHING -> StepState.unknownUntil(RestoreData.TITLE, data.changes());
             case RESTORED ->
-                node.host().services().status(node.service()).alive()
+                data.node().host().services().status(data.node().service()).alive()
                         ? StepState.unknownUntil("stop member", data.changes())
                         : StepState.needed("the new data is ready", data.changes());
         };
@@ -45,7 +41,6 @@ final class ReplaceData implements Step {
 
     @Override
     public void apply() throws InterruptedException {
-        StagedData data = StagedData.of(node, mark);
         data.replace();
         parked = data.parked();
     }

@@ -5,7 +5,6 @@ import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.JoiningMember;
 import dev.quorate.provision.node.Node;
-import dev.quorate.remote.FileAccess;
 import dev.quorate.snapshot.RestoreRequest;
 import dev.quorate.snapshot.RestoreTool;
 import java.nio.file.Files;
@@ -18,7 +17,8 @@ import java.util.List;
  * @param snapshot the file on the operator's machine
  * @param bump amount to add to the newest revision, if the restore tool can do that
  */
-record RestoreData(Node node, RecoveryRecord record, Path snapshot, long bump, HostRestoreTools tools) implements Step {
+record RestoreData(StagedData data, RecoveryRecord record, Path snapshot, long bump, HostRestoreTools tools)
+        implements Step {
 
     static final String TITLE = "restore snapshot";
 
@@ -29,12 +29,11 @@ record RestoreData(Node node, RecoveryRecord record, Path snapshot, long bump, H
 
     @Override
     public String target() {
-        return node.name();
+        return data.node().name();
     }
 
     @Override
     public StepState inspect() throws InterruptedException {
-        StagedData data = StagedData.of(node, record.mark());
         if (data.progress() != StagedData.Progress.NOTHING) {
             return StepState.done("restored");
         }
@@ -48,17 +47,18 @@ record RestoreData(Node node, RecoveryRecord record, Path snapshot, long bump, H
 
     @Override
     public void apply() throws InterruptedException {
-        StagedData data = StagedData.of(node, record.mark());
+        Node node = data.node();
         data.begin();
         Path copy = data.directory().resolve("snapshot.db");
-        node.host().files().upload(snapshot, copy, FileAccess.PRIVATE);
+        node.host().files().uploadTemporary(snapshot, copy); // the restore tool checks its SHA-256
         RestoreTool tool = tools.on(node, data.directory());
-        tool.restore(node.host(), request(copy, data, tool.bumps() ? bump : 0));
+        tool.restore(node.host(), request(copy, tool.bumps() ? bump : 0));
         node.host().files().delete(copy);
         data.complete();
     }
 
-    private RestoreRequest request(Path copy, StagedData data, long raised) {
+    private RestoreRequest request(Path copy, long raised) throws InterruptedException {
+        Node node = data.node();
         return new RestoreRequest(
                 copy,
                 new RestoreRequest.Places(data.data(), data.log()),

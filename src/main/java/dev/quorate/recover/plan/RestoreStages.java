@@ -16,8 +16,6 @@ import dev.quorate.spec.NodeSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The stages that make a new cluster of all members of a cluster file, with the data of one snapshot. Hosts that lost more
@@ -29,9 +27,7 @@ final class RestoreStages {
     private final RecoveryRecord record;
     private final ClusterStages stages;
     private final List<Node> nodes;
-
-    /** The members that are known to have their new data, so that their hosts are not asked before every later step. */
-    private final Set<String> replaced = ConcurrentHashMap.newKeySet();
+    private final List<StagedData> staged;
 
     /** @param given the cluster as it is on record */
     RestoreStages(OperationContext given, PlanOptions options, RecoveryRecord record) {
@@ -46,6 +42,8 @@ final class RestoreStages {
         this.record = record;
         this.stages = new ClusterStages(cluster, options);
         this.nodes = OperationContext.nodes(cluster.reached());
+        this.staged =
+                nodes.stream().map(node -> new StagedData(node, record.mark())).toList();
     }
 
     /** The members whose hosts are used, all of which start the new cluster: those on record as still to join, too. */
@@ -111,18 +109,18 @@ final class RestoreStages {
     }
 
     Stage stopMembers() {
-        return Stage.parallel(nodes, node -> new StopOldMember(node, record.mark()));
+        return Stage.parallel(staged, StopOldMember::new);
     }
 
     /** Replaces the data of all members by that of {@code snapshot}, and starts them. */
     private List<Stage> replaceData(Path snapshot, long bump) {
         HostRestoreTools tools = new HostRestoreTools(cluster.tools().binaries());
         return List.of(
-                Stage.parallel(nodes, node -> new RestoreData(node, record, snapshot, bump, tools)),
+                Stage.parallel(staged, data -> new RestoreData(data, record, snapshot, bump, tools)),
                 stopMembers(),
-                Stage.parallel(nodes, node -> new ReplaceData(node, record.mark())),
-                Stage.parallel(nodes, node -> afterwards(new StartMember(node), List.of(node))),
-                Stage.of(afterwards(cluster.awaitHealthy(), nodes)),
+                Stage.parallel(staged, ReplaceData::new),
+                Stage.parallel(staged, data -> afterwards(new StartMember(data.node()), List.of(data))),
+                Stage.of(afterwards(cluster.awaitHealthy(), staged)),
                 stages.rememberMembers(),
                 Stage.of(new VerifyNewCluster(cluster.etcd(), nodes)));
     }
@@ -131,11 +129,11 @@ final class RestoreStages {
         return List.of(
                 Stage.of(keep("record new cluster", record.afterVerification())),
                 stages.installTools(),
-                Stage.parallel(nodes, node -> new ClearRemains(node, record.mark(), record.verified())));
+                Stage.parallel(staged, data -> new ClearRemains(data, record.verified())));
     }
 
     /** {@code step}, which a dry run cannot inspect before the data of {@code members} has been replaced. */
-    private Step afterwards(Step step, List<Node> members) {
+    private static Step afterwards(Step step, List<StagedData> members) {
         return new Deferred(
                 step.title(),
                 step.target(),
@@ -144,13 +142,11 @@ final class RestoreStages {
                 () -> replaced(members) ? Optional.of(step) : Optional.empty());
     }
 
-    private boolean replaced(List<Node> members) throws InterruptedException {
-        for (Node node : members) {
-            if (!replaced.contains(node.name())
-                    && StagedData.of(node, record.mark()).progress() != StagedData.Progress.REPLACED) {
+    private static boolean replaced(List<StagedData> members) throws InterruptedException {
+        for (StagedData data : members) {
+            if (data.progress() != StagedData.Progress.REPLACED) {
                 return false;
             }
-            replaced.add(node.name());
         }
         return true;
     }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The restored data of a member, which replaces its old data entry by entry. Two empty files tell how far that has got, so
@@ -32,48 +33,63 @@ final class StagedData {
     }
 
     private final Node node;
-    private final List<StateDirectory> directories;
+    private final String mark;
+    private @Nullable List<StateDirectory> directories;
 
-    private StagedData(Node node, List<StateDirectory> directories) {
+    /** Remembered because it is final, so that the host is not asked again before every later step. */
+    private volatile boolean replaced;
+
+    /** @param mark a timestamp, part of the names of new directories */
+    StagedData(Node node, String mark) {
         this.node = node;
-        this.directories = directories;
+        this.mark = mark;
     }
 
-    static StagedData of(Node node, String mark) throws InterruptedException {
-        return new StagedData(node, StateDirectory.of(node, mark));
+    Node node() {
+        return node;
+    }
+
+    private synchronized List<StateDirectory> directories() throws InterruptedException {
+        if (directories == null) {
+            directories = StateDirectory.of(node, mark);
+        }
+        return directories;
     }
 
     Progress progress() throws InterruptedException {
+        if (replaced) {
+            return Progress.REPLACED;
+        }
         if (files().stat(receipt(RESTORED)).isEmpty()) {
             return Progress.NOTHING;
         }
-        for (StateDirectory directory : directories) {
+        for (StateDirectory directory : directories()) {
             if (!files().list(restored(directory)).isEmpty()) {
                 return Progress.RESTORED;
             }
         }
+        replaced = true;
         return Progress.REPLACED;
     }
 
     /** The directory that everything of the recovery is in until it is complete. */
-    Path directory() {
-        return directories.getFirst().staged();
+    Path directory() throws InterruptedException {
+        return directories().getFirst().staged();
     }
 
     /** The data directory to restore into. */
-    Path data() {
-        return restored(directories.getFirst());
+    Path data() throws InterruptedException {
+        return restored(directories().getFirst());
     }
 
     /** The directory to restore the write-ahead log into, if the member has it elsewhere than etcd puts it by itself. */
-    Optional<Path> log() {
+    Optional<Path> log() throws InterruptedException {
         Optional<Path> outside =
-                directories.stream().skip(1).map(StagedData::restored).findFirst();
-        return outside.or(() -> node.settings().path(Setting.WAL_DIR).map(this::inside));
-    }
-
-    private Path inside(Path log) {
-        return data().resolve(node.dataDirectory().relativize(log));
+                directories().stream().skip(1).map(StagedData::restored).findFirst();
+        Path data = data();
+        return outside.or(() -> node.settings()
+                .path(Setting.WAL_DIR)
+                .map(log -> data.resolve(node.dataDirectory().relativize(log))));
     }
 
     private static Path restored(StateDirectory directory) {
@@ -82,7 +98,7 @@ final class StagedData {
 
     /** Creates the directories to restore into, empty. */
     void begin() throws InterruptedException {
-        for (StateDirectory directory : directories) {
+        for (StateDirectory directory : directories()) {
             files().delete(directory.staged());
             files().makeDirectory(directory.staged(), FileAccess.PRIVATE_DIRECTORY);
         }
@@ -91,7 +107,7 @@ final class StagedData {
     /** Records that the new data is complete, and gives it to the member's user. */
     void complete() throws InterruptedException {
         if (node.owner().isPresent()) {
-            for (StateDirectory directory : directories) {
+            for (StateDirectory directory : directories()) {
                 node.host()
                         .run(GIVE.changes(node.owner().get(), restored(directory)))
                         .orThrow();
@@ -103,7 +119,7 @@ final class StagedData {
     /** The changes of {@link #replace}, as a plan shows them. */
     List<String> changes() throws InterruptedException {
         List<String> changes = new ArrayList<>();
-        for (StateDirectory directory : directories) {
+        for (StateDirectory directory : directories()) {
             if (!state(directory).isEmpty()) {
                 changes.add("move the content of %s to %s".formatted(directory.path(), directory.parked()));
             }
@@ -115,12 +131,12 @@ final class StagedData {
     /** Moves the old data aside and the new data to its place. The member must be stopped. */
     void replace() throws InterruptedException {
         if (files().stat(receipt(PARKED)).isEmpty()) {
-            for (StateDirectory directory : directories) {
+            for (StateDirectory directory : directories()) {
                 park(directory, state(directory));
             }
             write(PARKED);
         }
-        for (StateDirectory directory : directories) {
+        for (StateDirectory directory : directories()) {
             List<String> restored = files().list(restored(directory));
             park(directory, state(directory).stream().filter(restored::contains).toList());
             files().makeDirectory(directory.path(), node.access(FileAccess.PRIVATE_DIRECTORY));
@@ -157,7 +173,7 @@ final class StagedData {
     /** Where the old data is, for directories that had any. */
     List<Path> parked() throws InterruptedException {
         List<Path> parked = new ArrayList<>();
-        for (StateDirectory directory : directories) {
+        for (StateDirectory directory : directories()) {
             if (files().stat(directory.parked()).isPresent()) {
                 parked.add(directory.parked());
             }
@@ -171,12 +187,12 @@ final class StagedData {
     }
 
     void clear() throws InterruptedException {
-        for (StateDirectory directory : directories.reversed()) {
+        for (StateDirectory directory : directories().reversed()) {
             files().delete(directory.staged());
         }
     }
 
-    private Path receipt(String name) {
+    private Path receipt(String name) throws InterruptedException {
         return directory().resolve(name);
     }
 

@@ -33,6 +33,7 @@ final class SshFileWriter {
     private static final int CHECKSUM_DIFFERS = 70;
 
     private static final ShellScript WRITE = ShellScript.file("write-files", "write files");
+    private static final ShellScript CREATE = new ShellScript("create a file", "umask 077; set -C; exec cat >\"$1\"");
 
     private final SshHost host;
 
@@ -48,7 +49,10 @@ final class SshFileWriter {
             words.addAll(wanted(file.path(), file.access(), sum, file.content().length));
             contents.writeBytes(file.content());
         }
-        run(files.stream().map(NewFile::path).toList(), words, new ByteArrayInputStream(contents.toByteArray()));
+        run(
+                files.stream().map(NewFile::path).toList(),
+                WRITE.changes(words.toArray()),
+                new ByteArrayInputStream(contents.toByteArray()));
     }
 
     private static List<Object> wanted(Path path, FileAccess access, String sum, long bytes) {
@@ -60,16 +64,25 @@ final class SshFileWriter {
     void upload(Path local, Path path, FileAccess access) throws InterruptedException {
         String sum = localSum(local);
         try (InputStream content = Files.newInputStream(local)) {
-            run(List.of(path), wanted(path, access, sum, Files.size(local)), content);
+            run(
+                    List.of(path),
+                    WRITE.changes(wanted(path, access, sum, Files.size(local)).toArray()),
+                    content);
         } catch (IOException e) {
             throw cannotRead(local, e);
         }
     }
 
-    private void run(List<Path> paths, List<Object> wanted, InputStream content) throws InterruptedException {
-        ShellCommand command = WRITE.changes(wanted.toArray())
-                .called("write " + paths.getFirst())
-                .within(SshFiles.LONGEST_TRANSFER);
+    void uploadTemporary(Path local, Path path) throws InterruptedException {
+        try (InputStream content = Files.newInputStream(local)) {
+            run(List.of(path), CREATE.changes(path), content);
+        } catch (IOException e) {
+            throw cannotRead(local, e);
+        }
+    }
+
+    private void run(List<Path> paths, ShellCommand script, InputStream content) throws InterruptedException {
+        ShellCommand command = script.called("write " + paths.getFirst()).within(SshFiles.LONGEST_TRANSFER);
         var written = new ByteArrayOutputStream();
         var errors = new ByteArrayOutputStream();
         int status = host.stream(command, content, new Told(written, errors));

@@ -1,5 +1,6 @@
 package dev.quorate.remote.ssh;
 
+import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.remote.CommandResult;
 import dev.quorate.remote.FileAccess;
@@ -15,10 +16,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The files of a host over SSH. Uses only commands that every Linux has, one command per operation. */
@@ -33,6 +37,8 @@ final class SshFiles implements HostFiles {
     private static final String LIST = "[ ! -d \"$1\" ] || find -H \"$1\" -mindepth 1 -maxdepth 1 -printf '%f\\0'";
     private static final String ACCESS = "[ -z \"$3\" ] || chown -h -- \"$3\" \"$1\" || exit; chmod -- \"$2\" \"$1\"";
 
+    private static final ShellScript CHECKSUMS = ShellScript.file("checksums", "compute checksums");
+    private static final Pattern CHECKSUM = Pattern.compile("(?m)^[0-9a-f]{64}(?= )");
     private static final ShellScript MAKE = ShellScript.file("make-directories", "make directories");
 
     /** Prints the metadata on the first line, then the content. */
@@ -107,10 +113,7 @@ final class SshFiles implements HostFiles {
 
     @Override
     public String sha256(Path path) throws InterruptedException {
-        ShellCommand command = new ShellScript("sum up " + path, "sha256sum <\"$1\"")
-                .reads(path)
-                .within(LONGEST_TRANSFER);
-        return succeeded("read", path, host.run(command)).text().split(" ", 2)[0];
+        return checksums(List.of(path)).getFirst();
     }
 
     @Override
@@ -118,15 +121,24 @@ final class SshFiles implements HostFiles {
         if (paths.isEmpty()) {
             return Map.of();
         }
-        ShellCommand command =
-                ShellCommand.reads("sha256sum", words(List.of("--"), paths)).within(LONGEST_TRANSFER);
+        Iterator<String> inOrder = checksums(List.copyOf(paths)).iterator();
         Map<Path, String> sums = new LinkedHashMap<>();
-        for (String line : succeeded("read", paths.iterator().next(), host.run(command))
-                .text()
-                .lines()
-                .toList()) {
-            String[] parts = line.split("  ", 2);
-            sums.put(Path.of(parts[1]), parts[0]);
+        paths.forEach(path -> sums.put(path, inOrder.next()));
+        return sums;
+    }
+
+    private List<String> checksums(List<Path> paths) throws InterruptedException {
+        CommandResult result = host.run(CHECKSUMS.reads(paths.toArray()).within(LONGEST_TRANSFER));
+        List<String> sums = CHECKSUM.matcher(
+                        succeeded("read", paths.getFirst(), result).text())
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        if (sums.size() != paths.size()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "%s did not report the SHA-256 of %s".formatted(host.name(), paths.getFirst()),
+                    "check that sha256sum works there");
         }
         return sums;
     }
@@ -159,6 +171,11 @@ final class SshFiles implements HostFiles {
     @Override
     public void upload(Path local, Path path, FileAccess access) throws InterruptedException {
         new SshFileWriter(host).upload(local, path, access);
+    }
+
+    @Override
+    public void uploadTemporary(Path local, Path path) throws InterruptedException {
+        new SshFileWriter(host).uploadTemporary(local, path);
     }
 
     @Override

@@ -68,7 +68,7 @@ class StagedDataTest {
     void aHalfRestoredDirectoryCountsAsNothing() throws InterruptedException {
         withData(STAGED.resolve("data"), "half");
 
-        assertThat(StagedData.of(node(), "now").progress()).isEqualTo(Progress.NOTHING);
+        assertThat(new StagedData(node(), "now").progress()).isEqualTo(Progress.NOTHING);
     }
 
     @Test
@@ -80,7 +80,7 @@ class StagedDataTest {
         withData(staged.resolve("data"), "new");
         host.withFile(staged.resolve("restored"), "", FileAccess.PRIVATE);
 
-        StagedData.of(node(), "now").replace();
+        new StagedData(node(), "now").replace();
 
         assertThat(host.text(DATA.resolve("member/db"))).isEqualTo("new");
         assertThat(host.text(DATA.resolve(".parked-now/member/db"))).isEqualTo("old");
@@ -94,7 +94,7 @@ class StagedDataTest {
         Node node = TestNode.on(host, settings);
 
         assertThat(Survivors.log(node)).isEqualTo(DATA.resolve("log"));
-        assertThat(StagedData.of(node, "now").log()).hasValue(STAGED.resolve("data/log"));
+        assertThat(new StagedData(node, "now").log()).hasValue(STAGED.resolve("data/log"));
     }
 
     @Test
@@ -103,8 +103,8 @@ class StagedDataTest {
         staged();
         host.withService("etcd.service", State.RUNNING);
 
-        assertThat(new ReplaceData(node(), "now").inspect()).isInstanceOf(StepState.UnknownUntil.class);
-        assertThat(new StopOldMember(node(), "now").inspect()).isInstanceOf(StepState.Needed.class);
+        assertThat(new ReplaceData(new StagedData(node(), "now")).inspect()).isInstanceOf(StepState.UnknownUntil.class);
+        assertThat(new StopOldMember(new StagedData(node(), "now")).inspect()).isInstanceOf(StepState.Needed.class);
     }
 
     @Test
@@ -112,13 +112,13 @@ class StagedDataTest {
         staged().replace();
         host.withService("etcd.service", State.RUNNING);
 
-        assertThat(new StopOldMember(node(), "now").inspect()).isInstanceOf(StepState.Done.class);
+        assertThat(new StopOldMember(new StagedData(node(), "now")).inspect()).isInstanceOf(StepState.Done.class);
     }
 
     @Test
     void completesAnInterruptedDeletionOfTemporaryFiles() throws InterruptedException {
         host.withDirectory(STAGED, FileAccess.PRIVATE_DIRECTORY);
-        ClearRemains step = new ClearRemains(node(), "now", true);
+        ClearRemains step = new ClearRemains(new StagedData(node(), "now"), true);
 
         assertThat(step.inspect()).isInstanceOf(StepState.Needed.class);
         step.apply();
@@ -129,7 +129,7 @@ class StagedDataTest {
     private StagedData staged() throws InterruptedException {
         withData(STAGED.resolve("data"), "new");
         host.withFile(STAGED.resolve("restored"), "", FileAccess.PRIVATE);
-        return StagedData.of(node(), "now");
+        return new StagedData(node(), "now");
     }
 
     private void withData(Path directory, String content) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -225,6 +226,32 @@ class SshHostIT {
         assertThat(host.files().sha256(home.resolve("far/large")))
                 .isEqualTo(
                         Shell.run(home, List.of("sha256sum", local.toString())).split(" ")[0]);
+    }
+
+    @Test
+    void aTemporaryUploadIsPrivateAndReplacesNothing() throws Exception {
+        Path local = Files.writeString(home.resolve("snapshot"), "new");
+        Path present = Files.writeString(home.resolve("present"), "old");
+        Path copy = home.resolve("a $(copy)");
+
+        host.files().uploadTemporary(local, copy);
+
+        assertThat(copy).hasContent("new");
+        assertThat(host.files().stat(copy).orElseThrow().mode()).isEqualTo(0600);
+        assertThatThrownBy(() -> host.files().uploadTemporary(local, present)).hasMessageContaining("cannot write");
+        assertThat(present).hasContent("old");
+    }
+
+    @Test
+    void checksumsBelongToTheirFilesWhateverTheyAreCalled() throws Exception {
+        Path odd = Files.writeString(home.resolve("two\nlines\\  here"), "");
+        Path plain = Files.writeString(home.resolve("abc"), "abc");
+
+        Map<Path, String> sums = host.files().sha256s(List.of(odd, plain));
+
+        assertThat(sums.get(odd)).startsWith("e3b0c442").hasSize(64);
+        assertThat(sums.get(plain)).startsWith("ba7816bf");
+        assertThatThrownBy(() -> host.files().sha256(home.resolve("absent"))).hasMessageContaining("absent");
     }
 
     private static void awaitProcess(String words) throws InterruptedException {
