@@ -123,7 +123,14 @@ final class ClusterMonitor implements AutoCloseable {
         if (present != null) {
             present.close();
         }
-        monitors.put(id, new MemberMonitor(client, endpoint, this::interval, timeouts.command()));
+        monitors.put(
+                id,
+                new MemberMonitor(
+                        client,
+                        endpoint,
+                        this::interval,
+                        timeouts.command(),
+                        known.members().size()));
     }
 
     /** What is known at the moment. Never waits for a member. */

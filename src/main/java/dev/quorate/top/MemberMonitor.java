@@ -23,7 +23,11 @@ final class MemberMonitor implements AutoCloseable {
     /** A page of metrics has thousands of lines, and costs the member and the console far more than a status. */
     private static final Duration METRICS_INTERVAL = Duration.ofSeconds(5);
 
-    private static final Duration CERTIFICATE_INTERVAL = Duration.ofMinutes(1);
+    /** Above this number of members, metrics are read half as often. */
+    private static final int FEW_MEMBERS = 5;
+
+    /** Reading a certificate takes a TLS handshake. */
+    private static final Duration CERTIFICATE_INTERVAL = Duration.ofMinutes(5);
 
     private final Endpoint endpoint;
     private final MetricsHistory history = new MetricsHistory();
@@ -34,14 +38,15 @@ final class MemberMonitor implements AutoCloseable {
     /**
      * @param interval between two queries
      * @param patience how long to wait for metrics and certificates, which may be slow over long distances
+     * @param members number of members in the cluster
      */
-    MemberMonitor(EtcdClient client, Endpoint endpoint, Supplier<Duration> interval, Duration patience) {
+    MemberMonitor(EtcdClient client, Endpoint endpoint, Supplier<Duration> interval, Duration patience, int members) {
         this.endpoint = endpoint;
         this.status = new RepeatedQuery<>(
                 endpoint, interval, PATIENCE, place -> client.maintenance().status(place));
         this.metrics = new RepeatedQuery<>(
                 endpoint,
-                () -> metricsInterval(interval.get()),
+                () -> metricsInterval(interval.get(), members),
                 patience,
                 place -> history.add(client.metrics(place), System.nanoTime()));
         this.certificate =
@@ -49,8 +54,9 @@ final class MemberMonitor implements AutoCloseable {
     }
 
     /** The second reading comes early, because rates need two. */
-    private Duration metricsInterval(Duration chosen) {
-        return history.hasRates() && chosen.compareTo(METRICS_INTERVAL) < 0 ? METRICS_INTERVAL : chosen;
+    private Duration metricsInterval(Duration chosen, int members) {
+        Duration shortest = METRICS_INTERVAL.multipliedBy(members > FEW_MEMBERS ? 2 : 1);
+        return history.hasRates() && chosen.compareTo(shortest) < 0 ? shortest : chosen;
     }
 
     Endpoint endpoint() {

@@ -188,7 +188,7 @@ enum TopColumn {
     }
 
     private static TopCell now(MemberReading member, String gauge, Limits limits) {
-        return TopCell.number(member.metrics().flatMap(metrics -> metrics.now().value(gauge)), limits);
+        return TopCell.number(member.metrics().flatMap(metrics -> metrics.value(gauge)), limits);
     }
 
     private static TopCell certificate(MemberReading member) {
