@@ -1,5 +1,6 @@
 package dev.quorate.snapshot;
 
+import dev.quorate.concurrent.Daemons;
 import dev.quorate.etcd.Maintenance;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
@@ -16,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A snapshot that is being written. The data goes to {@code FILE.part}, which only its owner can read. It is renamed to
@@ -23,11 +26,16 @@ import java.nio.file.StandardOpenOption;
  */
 final class PartFile implements Maintenance.SnapshotSink, AutoCloseable {
 
+    /** After this many bytes the file is synced in the background, so that little is left to wait for at the end. */
+    private static final long SYNC_BYTES = 16 << 20;
+
     private final Path file;
     private final Path part;
     private final FileChannel channel;
     private TrailingDigest digest = new TrailingDigest();
     private boolean finished;
+    private long unsynced;
+    private CompletableFuture<Optional<IOException>> sync = CompletableFuture.completedFuture(Optional.empty());
     private final ProgressMeter meter = ProgressMeter.start();
 
     private PartFile(Path file, Path part, FileChannel channel) {
@@ -91,9 +99,31 @@ final class PartFile implements Maintenance.SnapshotSink, AutoCloseable {
     public void accept(ByteBuffer bytes, long remaining) throws IOException {
         digest.update(bytes.duplicate());
         while (bytes.hasRemaining()) {
-            channel.write(bytes);
+            unsynced += channel.write(bytes);
+        }
+        if (unsynced >= SYNC_BYTES && sync.isDone()) {
+            awaitSync();
+            unsynced = 0;
+            sync = CompletableFuture.supplyAsync(this::syncFailure, task -> Daemons.start("snapshot sync", task));
         }
         meter.report("download snapshot", size(), size() + remaining);
+    }
+
+    private Optional<IOException> syncFailure() {
+        try {
+            channel.force(false);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(e);
+        }
+    }
+
+    /** Linux reports a failed write to only one sync, so the result of each one counts. */
+    private void awaitSync() throws IOException {
+        Optional<IOException> failure = sync.join();
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
     }
 
     /** Discards what was written, so that the download can start again. */
@@ -116,6 +146,7 @@ final class PartFile implements Maintenance.SnapshotSink, AutoCloseable {
         try {
             TrailingDigest.Result result = digest.end();
             requireWhole(result);
+            awaitSync();
             channel.force(true);
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
             finished = true;
