@@ -72,6 +72,10 @@ record HostedCluster(Path home, TestHosts hosts, int size) implements AutoClosea
     }
 
     Program console() {
+        return console(home);
+    }
+
+    static Program console(Path home) {
         return new Program(home.resolve("quorate"))
                 .with("HOME", home.toString())
                 .with(

@@ -2,15 +2,13 @@ package dev.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.etcd.grpc.JetcdClients;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -20,16 +18,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The console gets SIGKILL after every step of every recovery, in three recoveries each, and is started again. */
+/**
+ * The console gets SIGKILL at every step boundary of every recovery, and is started again. Each recovery is done three times. Where
+ * a step runs on all hosts at once, the kill comes when it is done on one host, then on two, then on all.
+ */
 @Tag("long")
 @Timeout(1200)
 @ParameterizedClass
 @MethodSource("rounds")
 class KilledRecoveryE2E {
-    private static final Pattern CHANGED = Pattern.compile("(?m)^([a-zA-Z -]+) on \\S+.*: done");
     private static final String SUMS =
             "find %s -path '*/member/*' -type f ! -name '*.tmp' -exec sha256sum {} + | cut -c1-64";
 
@@ -39,8 +40,11 @@ class KilledRecoveryE2E {
     private static HostedCluster cluster;
     private static int keys;
 
+    @Parameter
+    private int round;
+
     static IntStream rounds() {
-        return IntStream.range(0, Integer.getInteger("rounds", 3));
+        return IntStream.rangeClosed(1, Integer.getInteger("rounds", 3));
     }
 
     @BeforeAll
@@ -95,7 +99,24 @@ class KilledRecoveryE2E {
         for (String host : List.of("etcd2", "etcd3")) {
             on(host, "systemctl stop etcd; cd /etc/etcd/pki && cp peer.crt ca.crt && systemctl start --no-block etcd");
         }
-        assertThat(killedUntilDone("recover certificates")).contains("distribute certificates");
+        killUntilDone("recover certificates", "distribute certificates");
+    }
+
+    @Test
+    void setsThePasswordOfRoot() throws Exception {
+        Path password = Files.writeString(home.resolve("password"), "new" + round);
+        try (EtcdClient client = new JetcdClients().connect(cluster.client())) {
+            client.access().addUser("root", "lost");
+            client.access().grantRole("root", "root");
+            client.access().enable();
+        }
+
+        killUntilDone("recover auth --new-password-file " + password, "set password of root");
+
+        assertThat(cluster.directory()).isDirectoryNotContaining("glob:**.pem");
+        cluster.refused("get key/0 --user root:lost");
+        cluster.run("auth disable --yes --user root:new" + round);
+        cluster.run("user delete root --yes");
     }
 
     private static void loseQuorum() {
@@ -104,12 +125,12 @@ class KilledRecoveryE2E {
         }
     }
 
-    private static void keepsTheOriginal(String line, String step) throws Exception {
+    private void keepsTheOriginal(String line, String step) throws Exception {
         List<String> original = on("etcd1", "systemctl stop etcd; " + SUMS.formatted("/var/lib/etcd"))
                 .lines()
                 .toList();
 
-        assertThat(killedUntilDone(line)).contains(step);
+        killUntilDone(line, step);
 
         assertThat(original)
                 .isNotEmpty()
@@ -122,33 +143,13 @@ class KilledRecoveryE2E {
         return cluster.hosts().run(host, "sh", "-c", script);
     }
 
-    /** Returns the steps after which a console was killed. */
-    private static Set<String> killedUntilDone(String line) throws Exception {
-        Set<String> steps = new TreeSet<>();
-        boolean complete = false;
-        while (!complete) {
-            complete = completes(line, steps);
-        }
-        return steps;
-    }
-
-    /** Kills the console after the first step that is not among {@code steps} yet, unless that was the last of the command. */
-    private static boolean completes(String line, Set<String> steps) throws Exception {
-        Path error = home.resolve("error");
-        Process console = new BuiltProgram(home).start(home.resolve("output"), error, (line + " --yes").split(" "));
-        while (!console.waitFor(Duration.ofMillis(5))) {
-            if (CHANGED.matcher(Files.readString(error))
-                    .results()
-                    .map(found -> found.group(1))
-                    .anyMatch(steps::add)) {
-                console.destroyForcibly().waitFor();
-                String said = Files.readString(error);
-                return said.contains("serves again")
-                        || said.contains("recovered by an earlier run")
-                        || said.contains("end recovery on this machine: done");
-            }
-        }
-        assertThat(console.exitValue()).as(Files.readString(error)).isZero();
-        return true;
+    /** @param step one of those after which the console must have been killed */
+    private void killUntilDone(String line, String step) throws Exception {
+        KilledConsole.Outcome outcome = KilledConsole.repeat(home, line + " --yes", round);
+        System.out.printf(
+                "round %d of %s: %d kills: %s%n",
+                round, line, outcome.killedAt().size(), String.join("; ", outcome.killedAt()));
+        assertThat(outcome.status()).as(outcome.error()).isZero();
+        assertThat(outcome.killedAt()).anyMatch(stage -> stage.startsWith(step));
     }
 }
