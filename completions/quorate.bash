@@ -277,24 +277,24 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--host=live' '--hosts=' '--unit=' '--ssh-user=' '--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=')
         ;;
     'cluster plan')
-        flags=(--file --park --allow-outage --full --sudo-password-file --sudo-password-env)
+        flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --full)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'cluster up')
-        flags=(--file --park --allow-outage --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --passphrase-file --passphrase-env)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '1=live')
         ;;
     'cluster drift')
-        flags=(--file --full --sudo-password-file --sudo-password-env)
+        flags=(--file --sudo-password-file --sudo-password-env --full)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'cluster restart')
-        flags=(--file --member --allow-outage --soak --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--member=live' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --member --allow-outage --soak)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--soak=' '1=live')
         ;;
     'cluster down')
-        flags=(--file --member --purge --last --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--member=live' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --member --purge --last)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '1=live')
         ;;
     'cluster pause')
         flags=(--file --sudo-password-file --sudo-password-env)
@@ -655,8 +655,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=:disk-lost host-lost quorum-lost all-lost no-space certificates-expired ca-rotated keys-deleted corrupt-member network-split snapshot-damaged upgrade-stopped two-clusters locked-out failing-disk' '2=live')
         ;;
     'drill check')
-        flags=(--file --wait)
-        kinds=('--file=file' '--wait=' '1=live')
+        flags=(--file --passphrase-file --passphrase-env --wait)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--wait=' '1=live')
         ;;
     'drill end')
         flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)

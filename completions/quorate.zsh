@@ -277,24 +277,24 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--host=live' '--hosts=' '--unit=' '--ssh-user=' '--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=')
         ;;
     'cluster plan')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--park:moves aside existing data of a different etcd in a member'\''s data directory' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--full:shows new files in full, and each host separately' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--park:moves aside existing data of a different etcd in a member'\''s data directory' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--full:shows new files in full, and each host separately')
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'cluster up')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--park:moves aside existing data of a different etcd in a member'\''s data directory' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--park:moves aside existing data of a different etcd in a member'\''s data directory' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable')
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '1=live')
         ;;
     'cluster drift')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--full:shows new files in full, and each host separately' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--full:shows new files in full, and each host separately')
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'cluster restart')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--member:only this member; can be repeated' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--soak:how long the cluster must keep its leader before the next member is restarted' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--member=live' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--member:only this member; can be repeated' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--soak:how long the cluster must keep its leader before the next member is restarted')
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--soak=' '1=live')
         ;;
     'cluster down')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--member:only this member; the others keep running' '--purge:deletes the members'\'' data permanently' '--last:allows removing the last member' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--member=live' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--member:only this member; the others keep running' '--purge:deletes the members'\'' data permanently' '--last:allows removing the last member')
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '1=live')
         ;;
     'cluster pause')
         flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
@@ -655,8 +655,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=:disk-lost host-lost quorum-lost all-lost no-space certificates-expired ca-rotated keys-deleted corrupt-member network-split snapshot-damaged upgrade-stopped two-clusters locked-out failing-disk' '2=live')
         ;;
     'drill check')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--wait:checks again until the drill is passed, for at most this time')
-        kinds=('--file=file' '--wait=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--wait:checks again until the drill is passed, for at most this time')
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--wait=' '1=live')
         ;;
     'drill end')
         flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')

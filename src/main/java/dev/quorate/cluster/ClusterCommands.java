@@ -71,49 +71,41 @@ public final class ClusterCommands implements CommandGroup {
     @Override
     public List<CommandSpec> commands() {
         return List.of(
-                command("plan", "Shows the changes that 'cluster up' would make", Effect.READS)
+                command(choice, "plan", "Shows the changes that 'cluster up' would make", Effect.READS)
                         .example("cluster plan prod")
-                        .flags(ClusterChoice.FILE, PARK, RollingFlags.OUTAGE, FULL)
-                        .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                        .flags(PARK, RollingFlags.OUTAGE, FULL)
                         .details(ClusterHelp.PLAN)
                         .runs(this::plan),
-                command("up", "Builds the cluster on its hosts, or repairs what is missing", Effect.DISRUPTS)
+                command(choice, "up", "Builds the cluster on its hosts, or repairs what is missing", Effect.DISRUPTS)
                         .example("cluster up prod")
-                        .flags(
-                                ClusterChoice.FILE,
-                                PARK,
-                                RollingFlags.OUTAGE,
-                                PassphraseFlags.FILE,
-                                PassphraseFlags.ENVIRONMENT)
-                        .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                        .flags(PARK, RollingFlags.OUTAGE, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
                         .details(ClusterHelp.UP)
                         .runs(this::up),
-                command("drift", "Shows where the hosts differ from the cluster file", Effect.READS)
+                command(choice, "drift", "Shows where the hosts differ from the cluster file", Effect.READS)
                         .example("cluster drift prod")
-                        .flags(ClusterChoice.FILE, FULL)
-                        .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                        .flags(FULL)
                         .details(ClusterHelp.DRIFT)
                         .runs(this::drift),
-                command("restart", "Restarts members one after another while the others serve", Effect.DISRUPTS)
-                        .flags(ClusterChoice.FILE, MEMBERS, RollingFlags.OUTAGE, RollingFlags.SOAK)
-                        .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                command(choice, "restart", "Restarts members one after another while the others serve", Effect.DISRUPTS)
+                        .flags(MEMBERS, RollingFlags.OUTAGE, RollingFlags.SOAK)
                         .details(ClusterHelp.RESTART)
                         .runs(this::restart),
-                command("down", "Removes a cluster, or one member, from its hosts", Effect.DESTROYS)
+                command(choice, "down", "Removes a cluster, or one member, from its hosts", Effect.DESTROYS)
                         .example("cluster down prod")
-                        .flags(ClusterChoice.FILE, MEMBER, PURGE, LAST)
-                        .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                        .flags(MEMBER, PURGE, LAST)
                         .details(ClusterHelp.DOWN)
                         .runs(this::down));
     }
 
-    private CommandSpec.Builder command(String word, String summary, Effect effect) {
+    /** A command {@code cluster WORD} that works on the hosts of a cluster. */
+    static CommandSpec.Builder command(ClusterChoice choice, String word, String summary, Effect effect) {
         return CommandSpec.named("cluster " + word, summary)
                 .group("Cluster")
                 .longRunning()
                 .effect(effect)
                 .changes(choice::target)
-                .arguments(ClusterChoice.NAME);
+                .arguments(ClusterChoice.NAME)
+                .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
     private void plan(Invocation line) {

@@ -14,7 +14,6 @@ import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
 import dev.quorate.operation.RollingFlags;
 import dev.quorate.passphrase.PassphraseFlags;
-import dev.quorate.passphrase.SudoFlags;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -54,10 +53,15 @@ record RollingCommands(
     @Override
     public List<CommandSpec> commands() {
         return List.of(
-                command("pause", "Pauses a rolling change before the next member", Effect.WRITES)
+                ClusterCommands.command(
+                                choice, "pause", "Pauses a rolling change before the next member", Effect.WRITES)
                         .details(PAUSE)
                         .runs(this::pause),
-                command("resume", "Continues a rolling change that was paused or interrupted", Effect.DISRUPTS)
+                ClusterCommands.command(
+                                choice,
+                                "resume",
+                                "Continues a rolling change that was paused or interrupted",
+                                Effect.DISRUPTS)
                         .details(RESUME)
                         .flags(
                                 ClusterCommands.PARK,
@@ -65,19 +69,9 @@ record RollingCommands(
                                 PassphraseFlags.FILE,
                                 PassphraseFlags.ENVIRONMENT)
                         .runs(this::resume),
-                command("abort", "Ends a rolling change before the next member", Effect.WRITES)
+                ClusterCommands.command(choice, "abort", "Ends a rolling change before the next member", Effect.WRITES)
                         .details(ABORT)
                         .runs(this::abort));
-    }
-
-    private CommandSpec.Builder command(String word, String summary, Effect effect) {
-        return CommandSpec.named("cluster " + word, summary)
-                .group("Cluster")
-                .longRunning()
-                .effect(effect)
-                .changes(choice::target)
-                .arguments(ClusterChoice.NAME)
-                .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
     private void pause(Invocation line) throws InterruptedException {

@@ -41,25 +41,26 @@ record DrillChecks(EtcdClientFactory clients, EtcdSettings settings, KnownCluste
     }
 
     /** @param mayWrite whether to try a write */
-    List<DrillResult> of(DrillRecord record, boolean mayWrite) throws InterruptedException {
-        DrillLogin login = new DrillLogin(cluster.home());
+    List<DrillResult> of(DrillRecord record, DrillLogin login, boolean mayWrite) throws InterruptedException {
         List<DrillResult> results = new ArrayList<>();
-        try (EtcdClient client = clients.connect(login.applyTo(settings))) {
-            ClusterState state = ClusterProbe.require(client, settings.timeouts());
-            results.addAll(
-                    health(client, state, record.before().spec().members().size()));
-            if (DrillResult.allPassed(results)) {
-                results.add(keys(client, state, record));
-            }
-            if (login.exists()) {
-                boolean out = login.locksOut(clients, settings);
-                results.add(
-                        new DrillResult("login", !out, out ? "root still has the lost password" : "possible again"));
-            }
-            if (DrillResult.allPassed(results) && mayWrite) {
-                client.endpoints().forEach(endpoint -> record.keys().writeFiller(client.at(endpoint)));
-                results.add(new DrillResult("new writes", true, "accepted by every member"));
-            }
+        try {
+            login.use(clients, settings, client -> {
+                ClusterState state = ClusterProbe.require(client, settings.timeouts());
+                results.addAll(
+                        health(client, state, record.before().spec().members().size()));
+                if (DrillResult.allPassed(results)) {
+                    results.add(keys(client, state, record));
+                }
+                if (login.exists()) {
+                    boolean out = login.locksOut(clients, settings);
+                    results.add(new DrillResult(
+                            "login", !out, out ? "root still has the lost password" : "possible again"));
+                }
+                if (DrillResult.allPassed(results) && mayWrite) {
+                    client.endpoints().forEach(endpoint -> record.keys().writeFiller(client.at(endpoint)));
+                    results.add(new DrillResult("new writes", true, "accepted by every member"));
+                }
+            });
         } catch (OperatorException e) {
             if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
                 throw e;

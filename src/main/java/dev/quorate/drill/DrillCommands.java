@@ -87,12 +87,11 @@ record DrillCommands(ClusterChoice choice, Supplier<DrillRunner> drills, Functio
                 .longRunning()
                 .effect(effect)
                 .changes(choice::target)
-                .flags(ClusterChoice.FILE);
+                .flags(ClusterChoice.FILE, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT);
     }
 
     private CommandSpec.Builder onHosts(String words, String summary, Effect effect) {
-        return command(words, summary, effect)
-                .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+        return command(words, summary, effect).flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
     private void start(Invocation line) throws Exception {
@@ -107,8 +106,12 @@ record DrillCommands(ClusterChoice choice, Supplier<DrillRunner> drills, Functio
     }
 
     private void check(Invocation line) throws InterruptedException {
-        DrillOutcomeView outcome =
-                drills.get().check(() -> choice.cluster(line), line.get(WAIT).orElse(Duration.ZERO), line.dryRun());
+        DrillOutcomeView outcome = drills.get()
+                .check(
+                        () -> choice.cluster(line),
+                        tools.apply(line).passphrases(),
+                        line.get(WAIT).orElse(Duration.ZERO),
+                        line.dryRun());
         line.print(outcome);
         String drill = "the drill " + outcome.record().drill().word();
         if (!outcome.passed()) {

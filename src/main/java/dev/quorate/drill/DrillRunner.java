@@ -7,6 +7,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
 import dev.quorate.time.Sleeper;
+import dev.quorate.x509.PassphraseSource;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
@@ -52,18 +53,20 @@ record DrillRunner(OperationRunner operations, EtcdClientFactory clients, Clock 
     }
 
     /** @param cluster is read again for each attempt, because a repair may change its file */
-    DrillOutcomeView check(Supplier<KnownCluster> cluster, Duration patience, boolean dryRun)
+    DrillOutcomeView check(
+            Supplier<KnownCluster> cluster, PassphraseSource passphrases, Duration patience, boolean dryRun)
             throws InterruptedException {
         Instant deadline = clock.instant().plus(patience);
-        DrillOutcomeView outcome = check(cluster.get(), dryRun);
+        DrillOutcomeView outcome = check(cluster.get(), passphrases, dryRun);
         while (!outcome.passed() && clock.instant().isBefore(deadline)) {
             Sleeper.real().sleep(CHECK_EVERY);
-            outcome = check(cluster.get(), dryRun);
+            outcome = check(cluster.get(), passphrases, dryRun);
         }
         return outcome;
     }
 
-    private DrillOutcomeView check(KnownCluster cluster, boolean dryRun) throws InterruptedException {
+    private DrillOutcomeView check(KnownCluster cluster, PassphraseSource passphrases, boolean dryRun)
+            throws InterruptedException {
         DrillRecord record = DrillRecord.require(cluster);
         if (record.disaster().isEmpty()) {
             throw OperatorException.of(
@@ -71,7 +74,8 @@ record DrillRunner(OperationRunner operations, EtcdClientFactory clients, Clock 
                     "the drill " + record.drill().word() + " was not started completely",
                     "undo what was done: drill end " + cluster.spec().name());
         }
-        List<DrillResult> results = checks(cluster).of(record, !dryRun);
+        var login = new DrillLogin(cluster.home(), cluster.pki(clock), passphrases);
+        List<DrillResult> results = checks(cluster).of(record, login, !dryRun);
         if (DrillResult.allPassed(results) && !dryRun) {
             // Read again: another console may have ended the drill meanwhile.
             record = DrillRecord.require(cluster).withRepair(clock.instant());

@@ -2,16 +2,16 @@ package dev.quorate.drill;
 
 import dev.quorate.etcd.Access;
 import dev.quorate.etcd.EtcdClient;
+import dev.quorate.operation.RootCertificate;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.node.RunningCluster;
-import dev.quorate.x509.CertificateAuthority;
 import java.util.List;
 
 /** Authentication is enabled with one user, root, whose password the operator does not know. */
 record LostPassword() implements Disaster {
 
-    private static final String ROOT = DrillLogin.ROOT;
+    private static final String ROOT = RootCertificate.USER;
 
     @Override
     public Stage check(DrillContext drill) {
@@ -34,10 +34,10 @@ record LostPassword() implements Disaster {
     public List<Stage> cause(DrillContext drill) {
         return List.of(drill.calling(
                 "enable authentication", "with only the user root; all other clients are refused", client -> {
-                    CertificateAuthority authority =
-                            drill.cluster().pki().authority(drill.tools().passphrases());
-                    String password = new DrillLogin(drill.cluster().home())
-                            .create(authority, drill.cluster().pki().authorityChain());
+                    drill.cluster()
+                            .pki()
+                            .authority(drill.tools().passphrases()); // without its key, drill end cannot log in
+                    String password = login(drill).create();
                     client.access().addUser(ROOT, password);
                     client.access().addRole(ROOT);
                     client.access().grantRole(ROOT, ROOT);
@@ -47,13 +47,11 @@ record LostPassword() implements Disaster {
 
     @Override
     public List<Stage> undo(DrillContext drill) {
-        DrillLogin login = new DrillLogin(drill.cluster().home());
+        DrillLogin login = login(drill);
         Step disable =
                 DrillStep.once("disable authentication", drill.name(), "and delete the user and the role root", () -> {
                     RunningCluster etcd = drill.cluster().etcd();
-                    try (EtcdClient client = etcd.clients().connect(login.applyTo(etcd.settings()))) {
-                        disable(client.access());
-                    }
+                    login.use(etcd.clients(), etcd.settings(), client -> disable(client.access()));
                 });
         return List.of(Stage.of(disable).onlyIf(login.exists()));
     }
@@ -66,5 +64,10 @@ record LostPassword() implements Disaster {
         if (access.roles().names().contains(ROOT)) {
             access.deleteRole(ROOT);
         }
+    }
+
+    private static DrillLogin login(DrillContext drill) {
+        return new DrillLogin(
+                drill.cluster().home(), drill.cluster().pki(), drill.tools().passphrases());
     }
 }

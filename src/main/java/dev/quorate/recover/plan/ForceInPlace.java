@@ -3,30 +3,25 @@ package dev.quorate.recover.plan;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Risk;
-import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
-import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.step.host.CheckBinaries;
 import dev.quorate.provision.step.member.StopMember;
-import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.MemberSettings.State;
 import dev.quorate.spec.NodeSpec;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Continues a cluster that has lost its quorum on the original data of one member, as etcd's documentation does. The cluster keeps
  * its ID and its revisions. {@link RejoinMembers} follows.
  */
-record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) implements ClusterOperation {
+record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) implements RecoveryOperation {
     /** @throws OperatorException if systemd does not run the members, or {@code survivor} is left out */
     ForceInPlace {
         if (!cluster.spec().service().onHosts()
@@ -40,17 +35,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
 
     @Override
     public String name() {
-        return "recover force-new-cluster";
-    }
-
-    @Override
-    public List<NodeSpec> hosts(ClusterSpec spec) {
-        return recovery.members(spec);
-    }
-
-    @Override
-    public Optional<Step> check(NodeLayout member, Set<String> unreachable) {
-        return Optional.of(recovery.check(member, unreachable, 0));
+        return ForceNewCluster.NAME;
     }
 
     @Override
@@ -85,15 +70,5 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                 "%s becomes the only member: %s. Later writes, which only the lost members had, are lost. Then the others join it, and their old data is moved aside"
                         .formatted(survivor.name(), kept),
                 cluster.spec().name());
-    }
-
-    @Override
-    public OperatorException explained(OperatorException failure) {
-        return recovery.explained(failure);
-    }
-
-    @Override
-    public void begin(KnownCluster known) {
-        known.keep();
     }
 }

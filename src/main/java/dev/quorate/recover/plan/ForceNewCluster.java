@@ -5,24 +5,21 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Risk;
 import dev.quorate.operation.ClusterHome;
-import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.JoinedMembers;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
-import dev.quorate.plan.Step;
-import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.spec.ClusterSpec;
-import dev.quorate.spec.NodeSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Makes a new cluster with the data of the surviving member that has most, after the quorum was lost for good. */
-final class ForceNewCluster implements ClusterOperation {
+final class ForceNewCluster implements RecoveryOperation {
+
+    static final String NAME = "recover force-new-cluster";
 
     private final String cluster;
     private final Recovery recovery;
@@ -37,17 +34,12 @@ final class ForceNewCluster implements ClusterOperation {
 
     @Override
     public String name() {
-        return "recover force-new-cluster";
+        return NAME;
     }
 
     @Override
-    public List<NodeSpec> hosts(ClusterSpec spec) {
-        return recovery.members(spec);
-    }
-
-    @Override
-    public Optional<Step> check(NodeLayout member, Set<String> unreachable) {
-        return Optional.of(recovery.check(member, unreachable, 0));
+    public Recovery recovery() {
+        return recovery;
     }
 
     @Override
@@ -98,17 +90,6 @@ final class ForceNewCluster implements ClusterOperation {
                         .formatted(cluster, best.node().name(), best.described()));
         losses.addAll(left.losses());
         return String.join("; ", losses);
-    }
-
-    @Override
-    public OperatorException explained(OperatorException failure) {
-        return recovery.explained(failure);
-    }
-
-    @Override
-    public void begin(KnownCluster known) {
-        known.keep();
-        recovery.begin();
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.quorate.operation.ClientSettings;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
+import dev.quorate.operation.RootCertificate;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
 import dev.quorate.provision.node.RunningCluster;
@@ -41,8 +42,9 @@ record RecoverAuthentication(Supplier<String> password, PassphraseSource passphr
                 cluster.tools().clients(),
                 settings,
                 cluster.tools().patience());
-        return List.of(
-                Stage.of(new SetRootPassword(new RootCertificate(running, cluster.pki(), passphrases), password)));
+        var root = new RootCertificate(
+                cluster.pki(), passphrases, cluster.home().directory().resolve("recover-auth.pem"));
+        return List.of(Stage.of(new SetRootPassword(running, root, password)));
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.PlanOptions;
 import dev.quorate.operation.RandomToken;
+import dev.quorate.operation.RootCertificate;
 import dev.quorate.passphrase.NewPasswordFlags;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;

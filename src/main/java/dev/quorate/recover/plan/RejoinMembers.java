@@ -49,7 +49,7 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
 
     @Override
     public String name() {
-        return "recover force-new-cluster";
+        return ForceNewCluster.NAME;
     }
 
     @Override

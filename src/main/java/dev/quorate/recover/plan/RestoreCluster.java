@@ -5,22 +5,15 @@ import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Risk;
-import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
-import dev.quorate.plan.Step;
-import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.snapshot.VerifiedSnapshot;
-import dev.quorate.spec.ClusterSpec;
-import dev.quorate.spec.NodeSpec;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 /** Makes a new cluster with the data of a snapshot. */
-record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery recovery) implements ClusterOperation {
+record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery recovery) implements RecoveryOperation {
 
     @Override
     public String name() {
@@ -31,18 +24,9 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
         return "%s %s %d".formatted(name(), snapshot.file().toAbsolutePath(), snapshot.revision());
     }
 
-    @Override
-    public List<NodeSpec> hosts(ClusterSpec spec) {
-        return recovery.members(spec);
-    }
-
-    @Override
-    public Optional<Step> check(NodeLayout member, Set<String> unreachable) {
-        return Optional.of(recovery.check(member, unreachable, size()));
-    }
-
     /** The size of the data to restore. An interrupted recovery has used the room for it already. */
-    long size() {
+    @Override
+    public long size() {
         return recovery.continues(cluster, subject()) ? 0 : snapshot.size();
     }
 
@@ -75,17 +59,6 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
                 "all data of %s is replaced by that of %s, revision %d, saved %s; later writes are lost to the cluster, and the old data is moved aside on each host"
                         .formatted(name, snapshot.file().getFileName(), snapshot.revision(), snapshot.saved()),
                 name);
-    }
-
-    @Override
-    public OperatorException explained(OperatorException failure) {
-        return recovery.explained(failure);
-    }
-
-    @Override
-    public void begin(KnownCluster known) {
-        known.keep();
-        recovery.begin();
     }
 
     @Override

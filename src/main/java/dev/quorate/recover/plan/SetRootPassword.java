@@ -4,6 +4,7 @@ import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.operation.RootCertificate;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
@@ -17,9 +18,9 @@ final class SetRootPassword implements Step {
     private final Supplier<String> password;
     private boolean proven;
 
-    SetRootPassword(RootCertificate root, Supplier<String> password) {
+    SetRootPassword(RunningCluster cluster, RootCertificate root, Supplier<String> password) {
         this.root = root;
-        this.cluster = root.cluster();
+        this.cluster = cluster;
         this.password = password;
     }
 
@@ -67,9 +68,12 @@ final class SetRootPassword implements Step {
     }
 
     @Override
-    public void apply() {
+    public void apply() throws InterruptedException {
         String chosen = password.get(); // first: the key of root must not be on disk while the operator types
-        root.use(client -> client.access().changePassword(RootCertificate.USER, chosen));
+        root.use(
+                cluster.clients(),
+                cluster.settings(),
+                client -> client.access().changePassword(RootCertificate.USER, chosen));
         if (refuses(cluster.settings().withCredentials(new EtcdSettings.Credentials(RootCertificate.USER, chosen)))) {
             throw OperatorException.of(
                     ExitCode.ERROR,

@@ -1,13 +1,13 @@
-package dev.quorate.recover.plan;
+package dev.quorate.operation;
 
 import dev.quorate.etcd.EtcdClient;
+import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.files.AtomicFile;
 import dev.quorate.pki.store.PkiStore;
-import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.x509.Certificate;
 import dev.quorate.x509.CertificateProfile;
 import dev.quorate.x509.CertificateRequest;
@@ -21,33 +21,41 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * Logs in as root without a password. Members that verify client certificates take the common name as the user, so whoever has
- * the key of their CA can be root. The certificate is valid for minutes, and its files exist only while it is used.
+ * the key of their CA can be root. The certificate is valid for minutes, and its file exists only while it is used.
+ *
+ * @param file where the certificate and its key are written
  */
-record RootCertificate(RunningCluster cluster, PkiStore store, PassphraseSource passphrases) {
-    static final String USER = "root";
+public record RootCertificate(PkiStore store, PassphraseSource passphrases, Path file) {
+    public static final String USER = "root";
 
     private static final Duration VALID = Validity.BACKDATE.plusMinutes(10);
 
-    boolean canBeIssued() {
+    /** Whether the key of the CA is on this machine. */
+    public boolean canBeIssued() {
         return store.hasAuthority() && store.signsHere();
     }
 
-    void use(Consumer<EtcdClient> work) {
+    /** Requests that are made as root. */
+    @FunctionalInterface
+    public interface Requests {
+        void make(EtcdClient client) throws InterruptedException;
+    }
+
+    /** Connects as {@code usual} says, but with a new certificate for root. */
+    public void use(EtcdClientFactory clients, EtcdSettings usual, Requests requests) throws InterruptedException {
         KeyedCertificate issued = store.authority(passphrases)
                 .issue(CertificateRequest.of(USER, CertificateProfile.CLIENT, List.of())
                         .withValidity(VALID));
         String chain =
                 store.authorityChain().sent().stream().map(Certificate::pem).collect(Collectors.joining());
-        Path file = store.directory().resolveSibling("recover-auth.pem");
         try {
             AtomicFile.write(file, issued.certificate().pem() + chain + issued.keyPem(KeyEncoding.PKCS8));
-            try (EtcdClient client = cluster.clients().connect(with(file))) {
-                work.accept(client);
+            try (EtcdClient client = clients.connect(applyTo(usual))) {
+                requests.make(client);
             } finally {
                 Files.deleteIfExists(file);
             }
@@ -56,8 +64,7 @@ record RootCertificate(RunningCluster cluster, PkiStore store, PassphraseSource 
         }
     }
 
-    private EtcdSettings with(Path file) {
-        EtcdSettings usual = cluster.settings();
+    private EtcdSettings applyTo(EtcdSettings usual) {
         var tls = new EtcdSettings.Tls(usual.tls().caCertificate(), Optional.of(file), Optional.of(file), false);
         return new EtcdSettings(usual.endpoints(), tls, Optional.empty(), usual.timeouts(), usual.keepAlive());
     }
