@@ -16,6 +16,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
+import dev.quorate.testing.etcd.SlowDisk;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -124,15 +125,7 @@ class DoctorAlertsIT {
     @CsvSource({"600ms, warning", "1200ms, blocker"})
     void findsSlowSyncsCommitsAndRequests(String delay, String severity) throws IOException {
         start(1, "--unsafe-no-fsync=false", "--metrics=extensive");
-        Process slowDisk = new ProcessBuilder(
-                        "strace",
-                        "-fqq",
-                        "-o/dev/null",
-                        "-etrace=fdatasync",
-                        "-einject=fdatasync:delay_enter=" + delay,
-                        "-p" + etcd.server(0).pid())
-                .start();
-        try {
+        try (var _ = new SlowDisk(etcd.server(0).pid(), delay)) {
             repeat(_ -> put("key", Bytes.EMPTY));
 
             assertFinds(
@@ -140,8 +133,6 @@ class DoctorAlertsIT {
                     severity + ": etcd1: its disk takes .* to sync its log",
                     "warning: etcd1: its disk takes .* to commit",
                     "blocker: etcd1: calls of Put take");
-        } finally {
-            slowDisk.destroyForcibly();
         }
     }
 

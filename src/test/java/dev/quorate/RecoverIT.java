@@ -54,9 +54,10 @@ class RecoverIT {
 
     @Test
     @Order(1)
-    void namesAPrefixThatWasJustDeleted() {
+    void namesAPrefixThatWasDeletedAlthoughMoreKeysWereCreatedSince() {
         type(IntStream.range(0, 12).mapToObj(n -> "put '/my app/" + n + "' 1; ").collect(Collectors.joining())
-                + "del '/my app/' --prefix --yes; put later 1");
+                + "del '/my app/' --prefix --yes; put later 1; compact 3 --yes");
+        type(IntStream.range(0, 20).mapToObj(n -> "put other/" + n + " 1; ").collect(Collectors.joining()));
 
         type(advice("healthy") + " --yes");
 

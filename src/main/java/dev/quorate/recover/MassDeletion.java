@@ -19,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Many keys that one request deleted a short while ago. Only the operator knows whether that was a mistake.
@@ -29,28 +30,26 @@ record MassDeletion(long revision, int keys, Bytes prefix) {
     private static final int MANY = 10;
 
     /** In revisions. etcd sends the past events of up to 1,000 in one answer. */
-    private static final List<Long> LOOK_BACK = List.of(1L, 4L, 16L, 64L, 256L, 1000L);
+    private static final long LOOK_BACK = 1000;
 
-    /**
-     * The latest one up to {@code revision}, unless keys with its prefix have been created since. Events contain values, so they
-     * are read only if the number of keys has dropped.
-     *
-     * @param patience how long to wait for the events
-     */
-    static Optional<MassDeletion> before(long revision, EtcdClient client, Duration patience)
-            throws InterruptedException {
-        long later = count(client, Bytes.EMPTY, revision);
-        for (long back : LOOK_BACK) {
-            long earlier = Math.max(1, revision - back);
-            long keys = count(client, Bytes.EMPTY, earlier);
-            if (keys - later >= MANY) {
-                return from(earlier + 1, client, patience)
-                        .flatMap(answer -> among(answer.events()))
-                        .filter(found -> count(client, found.prefix, 0) <= count(client, found.prefix, found.revision));
-            }
-            later = keys;
-        }
-        return Optional.empty();
+    /** Each takes two requests that count keys. */
+    private static final int MOST_CHECKED = 5;
+
+    /** Longer than etcd waits to send past events: older releases report progress before them. */
+    private static final Duration ASK_EVERY = Duration.ofMillis(250);
+
+    private static final int MOST_QUESTIONS = 12;
+
+    /** The latest one around {@code revision} after which no keys with its prefix have been created. */
+    static Optional<MassDeletion> before(long revision, EtcdClient client) throws InterruptedException {
+        Optional<WatchResponse> answer = from(Math.max(1, revision - LOOK_BACK + 1), client);
+        long compacted = answer.map(WatchResponse::compactRevision).orElse(0L);
+        return (compacted > 0 ? from(compacted + 1, client) : answer)
+                .stream()
+                        .flatMap(deletions -> latestFirst(deletions.events()))
+                        .limit(MOST_CHECKED)
+                        .filter(found -> count(client, found.prefix, 0) <= count(client, found.prefix, found.revision))
+                        .findFirst();
     }
 
     private static long count(EtcdClient client, Bytes prefix, long revision) {
@@ -61,22 +60,29 @@ record MassDeletion(long revision, int keys, Bytes prefix) {
                 .count();
     }
 
-    private static Optional<WatchResponse> from(long revision, EtcdClient client, Duration patience)
-            throws InterruptedException {
+    /** If nothing was deleted, etcd answers only when it is asked for the progress of the watch. */
+    private static Optional<WatchResponse> from(long revision, EtcdClient client) throws InterruptedException {
         BlockingQueue<WatchResponse> answers = new LinkedBlockingQueue<>();
         Consumer<WatchResponse> listener = answer -> {
-            if (answer.canceled() || !answer.events().isEmpty()) {
+            if (answer.canceled() || !answer.created()) {
                 answers.add(answer);
             }
         };
-        try (var _ = client.watches().open(new WatchRequest(KeyRange.all(), revision, false, false), listener)) {
-            return Optional.ofNullable(answers.poll(patience.toMillis(), TimeUnit.MILLISECONDS));
+        try (var watch =
+                client.watches().open(new WatchRequest(KeyRange.all(), revision, false, false, true), listener)) {
+            for (int asked = 0; asked < MOST_QUESTIONS; asked++) {
+                WatchResponse answer = answers.poll(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+                if (answer != null) {
+                    return Optional.of(answer);
+                }
+                watch.requestProgress();
+            }
+            return Optional.empty();
         }
     }
 
-    private static Optional<MassDeletion> among(List<WatchEvent> events) {
+    private static Stream<MassDeletion> latestFirst(List<WatchEvent> events) {
         return events.stream()
-                .filter(event -> event.type() == WatchEvent.Type.DELETE)
                 .map(WatchEvent::keyValue)
                 .collect(Collectors.groupingBy(KeyValue::modRevision))
                 .values()
@@ -89,7 +95,7 @@ record MassDeletion(long revision, int keys, Bytes prefix) {
                                 .map(KeyValue::key)
                                 .reduce(MassDeletion::common)
                                 .orElseThrow()))
-                .max(Comparator.comparingInt(MassDeletion::keys).thenComparingLong(MassDeletion::revision));
+                .sorted(Comparator.comparingLong(MassDeletion::revision).reversed());
     }
 
     private static Bytes common(Bytes one, Bytes other) {
@@ -108,6 +114,7 @@ record MassDeletion(long revision, int keys, Bytes prefix) {
         String flags = "--prefix --rev " + (revision - 1) + context;
         return new Advice(
                 "kv revert " + (prefix.startsWith(Bytes.of("-")) ? flags + " -- " + word : word + " " + flags),
-                "only if that was a mistake: shows the keys and writes them again");
+                "only if that was a mistake: shows the keys and writes them again; apart from later changes with that prefix, "
+                        + Advice.NOTHING_LOST);
     }
 }

@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 
 /** Judges a cluster that has a quorum. What endangers data comes first, then what stops writes, then what costs votes. */
 record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice members) {
-    /** Seconds for a sync of the log: as long as etcd's default interval between heartbeats. */
-    private static final double SLOW_SYNC = 0.1;
 
     /** How many times faster another disk must be: moving the leader does not help if all are slow. */
     private static final int FASTER = 4;
@@ -170,7 +168,8 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
         String leader = state.leader().map(MemberState::name).orElse("");
         double slow = syncs.getOrDefault(leader, 0.0);
         return syncs.entrySet().stream()
-                .filter(other -> slow > SLOW_SYNC && other.getValue() * FASTER < slow && votes(other.getKey()))
+                .filter(other ->
+                        slow > ServingEvidence.SLOW_SYNC && other.getValue() * FASTER < slow && votes(other.getKey()))
                 .min(Map.Entry.comparingByValue())
                 .flatMap(fast -> found(
                         ClusterCondition.SLOW_DISK,
@@ -194,8 +193,16 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
         Optional<MassDeletion> deletion = evidence.serving().deletion();
         return assessment(
                 ClusterCondition.HEALTHY,
-                deletion.map(MassDeletion::text).stream().toList(),
+                Stream.concat(deletion.map(MassDeletion::text).stream(), slowDisks())
+                        .toList(),
                 deletion.map(found -> found.undo(evidence.context())).stream().toList());
+    }
+
+    private Stream<String> slowDisks() {
+        return evidence.serving().syncs().entrySet().stream()
+                .filter(sync -> sync.getValue() > ServingEvidence.SLOW_SYNC)
+                .map(sync -> "the disk of %s is slow: it takes %d ms to sync the log"
+                        .formatted(sync.getKey(), Math.round(sync.getValue() * 1000)));
     }
 
     private Optional<Assessment> found(ClusterCondition condition, List<String> reasons, List<Advice> advice) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +34,10 @@ record ServingEvidence(
     static final ServingEvidence NONE =
             new ServingEvidence(Optional.empty(), MemberHashes.NONE, Map.of(), Optional.empty());
 
+    /** Seconds for a sync of the log: as long as etcd's default interval between heartbeats. */
+    static final double SLOW_SYNC = 0.1;
+
+    private static final int MOST_PERIODS = 4;
     private static final String SYNC = "etcd_disk_wal_fsync_duration_seconds";
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final int FEWEST_SYNCS = 3;
@@ -43,9 +48,13 @@ record ServingEvidence(
         Optional<Failure> refusal = refusal(client, settings);
         List<Metrics> before = metrics(client, state, deadline);
         MemberHashes hashes = MemberHashes.of(client, state.members(), deadline);
-        Optional<MassDeletion> deletion = refusal.isPresent() ? Optional.empty() : deletion(client, state, deadline);
-        Sleeper.real().sleep(PERIOD);
-        List<Metrics> after = metrics(client, state, deadline);
+        Optional<MassDeletion> deletion = refusal.isPresent() ? Optional.empty() : deletion(client, state);
+        List<Metrics> after;
+        int periods = 0;
+        do {
+            Sleeper.real().sleep(PERIOD);
+            after = metrics(client, state, deadline);
+        } while (++periods < MOST_PERIODS && needsMoreSyncs(before, after));
         Map<String, Double> syncs = new TreeMap<>();
         for (int i = 0; i < after.size(); i++) {
             String name = state.members().get(i).name();
@@ -54,13 +63,28 @@ record ServingEvidence(
         return new ServingEvidence(refusal, hashes, syncs, deletion);
     }
 
+    /** A very slow disk completes too few syncs in one period, and they disappear in the mean since its member started. */
+    private static boolean needsMoreSyncs(List<Metrics> before, List<Metrics> after) {
+        return IntStream.range(0, after.size())
+                .mapToObj(i -> new MetricsPeriod(before.get(i), after.get(i), PERIOD))
+                .anyMatch(period -> syncsIn(period) < FEWEST_SYNCS && secondsIn(period) > SLOW_SYNC * syncsIn(period));
+    }
+
     /** Between the two readings or, if there were too few syncs, since the member started. */
     static Optional<Double> meanSync(Metrics before, Metrics after) {
         return Stream.of(before, Metrics.NONE)
                 .map(from -> new MetricsPeriod(from, after, PERIOD))
-                .filter(period -> period.rise(SYNC + "_count", _ -> true) >= FEWEST_SYNCS)
-                .map(period -> period.rise(SYNC + "_sum", _ -> true) / period.rise(SYNC + "_count", _ -> true))
+                .filter(period -> syncsIn(period) >= FEWEST_SYNCS)
+                .map(period -> secondsIn(period) / syncsIn(period))
                 .findFirst();
+    }
+
+    private static double syncsIn(MetricsPeriod period) {
+        return period.rise(SYNC + "_count", _ -> true);
+    }
+
+    private static double secondsIn(MetricsPeriod period) {
+        return period.rise(SYNC + "_sum", _ -> true);
     }
 
     private static List<Metrics> metrics(EtcdClient client, ClusterState state, Duration deadline)
@@ -75,14 +99,13 @@ record ServingEvidence(
                 .toList();
     }
 
-    private static Optional<MassDeletion> deletion(EtcdClient client, ClusterState state, Duration deadline)
-            throws InterruptedException {
+    private static Optional<MassDeletion> deletion(EtcdClient client, ClusterState state) throws InterruptedException {
         long revision =
                 state.members().getFirst().status().orElseThrow().header().revision();
         try {
-            return MassDeletion.before(revision, client, deadline);
+            return MassDeletion.before(revision, client);
         } catch (OperatorException e) {
-            return Optional.empty(); // the user may not read all keys, or the history has been compacted
+            return Optional.empty(); // the user may not read all keys
         }
     }
 

@@ -214,6 +214,7 @@ final class RunningWatch implements Watches.Watch {
                 .setStartRevision(position.next())
                 .setPrevKv(request.previous())
                 .setProgressNotify(true)
+                .addAllFilters(request.onlyDeletions() ? List.of(WatchCreateRequest.FilterType.NOPUT) : List.of())
                 .setFragment(fragments)
                 .build();
         TracedRequests.withhold(RPC, create);
