@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.Program.Result;
+import dev.quorate.etcd.Endpoint;
+import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.operation.ClusterHome;
 import dev.quorate.output.Quoting;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.MemberUrls;
@@ -12,12 +15,14 @@ import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.file.ClusterFile;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.Shell;
+import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +32,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Does drills as an operator who types what {@code recover} recommends, and verifies the outcome with etcdctl. */
+/**
+ * Does drills as an operator who types what {@code recover} recommends, while clients write. Verifies the outcome with etcdctl, and
+ * compares the writes that are lost with what the console said.
+ */
 final class DrillOperator {
 
     private static final int MOST_REPAIRS = 3;
@@ -35,6 +43,12 @@ final class DrillOperator {
     private static final String PASSWORD = "a new password";
     private static final Set<String> FROM_SNAPSHOT = Set.of("all-lost", "snapshot-damaged");
 
+    /** The repairs that exist for disasters, and so must state their loss and their time. */
+    private static final Pattern RECOVERY = Pattern.compile("recover |member replace |space recover");
+
+    private static final Pattern DONE = Pattern.compile(": done, .* \\([\\d.]+ s\\)");
+
+    private final Optional<TestHosts> hosts;
     private final Path home;
     private final String cluster;
     private final List<String> addresses;
@@ -42,6 +56,16 @@ final class DrillOperator {
 
     /** @param addresses of all hosts; those that the cluster does not use are spares */
     DrillOperator(Path home, String cluster, List<String> addresses) {
+        this(home, cluster, addresses, Optional.empty());
+    }
+
+    /** Hosts that a drill declares lost are powered off. */
+    DrillOperator(Path home, String cluster, TestHosts hosts) {
+        this(home, cluster, hosts.names().stream().map(hosts::address).toList(), Optional.of(hosts));
+    }
+
+    private DrillOperator(Path home, String cluster, List<String> addresses, Optional<TestHosts> hosts) {
+        this.hosts = hosts;
         this.home = home;
         this.cluster = cluster;
         this.addresses = addresses;
@@ -104,30 +128,132 @@ final class DrillOperator {
         return ClusterFile.load(directory().resolve("cluster.yaml"));
     }
 
-    /** Starts {@code drill}, repairs the cluster and ends the drill. Prints the time from the disaster to healthy. */
-    void pass(String drill) {
+    /** Runs {@code action} when the next drill has written its keys, just before its disaster. */
+    void beforeDisaster(Runnable action) {
+        program.noting(note -> {
+            if (note.startsWith("write more keys on")) {
+                program.noting(_ -> {});
+                action.run();
+            }
+        });
+    }
+
+    /**
+     * Starts {@code drill}, repairs the cluster and ends the drill. Prints the time from the disaster to healthy.
+     *
+     * @return the number of acknowledged writes that were lost
+     */
+    int pass(String drill) throws IOException, InterruptedException {
         prepare(drill);
-        String witness = start(drill);
-        try {
-            assertThat(json(attempt("drill check -w json").output())
-                            .get("passed")
-                            .asBoolean())
-                    .as("passed without a repair")
-                    .isFalse();
-            List<String> typed = repair(drill);
-            JsonNode outcome = json(run("drill check --wait 60s -w json").output());
-            verify(login(drill), witness, FROM_SNAPSHOT.contains(drill) ? 100 : 200);
-            System.out.printf(
-                    "%s on %s: healthy after %d s, by %s%n",
-                    drill,
-                    spec().etcd().version(),
-                    outcome.get("seconds_to_healthy").asLong(),
-                    typed);
+        String witness;
+        int lost;
+        try (DrillWriter writer = writer()) {
+            witness = start(drill);
+            writer.slowDown();
+            List<String> off = powerOffLostHosts();
+            try {
+                lost = repairAndVerify(drill, witness, writer);
+            } finally {
+                off.forEach(host -> hosts.orElseThrow().powerOn(host));
+            }
         } catch (AssertionError | RuntimeException e) {
             attempt("drill end --yes"); // the next drill needs the cluster
             throw e;
         }
         end(witness);
+        return lost;
+    }
+
+    private int repairAndVerify(String drill, String witness, DrillWriter writer) throws InterruptedException {
+        Set<String> surviving = inLogs(writer, "etcd");
+        assertThat(surviving.isEmpty()).as("no member has any write").isEqualTo(FROM_SNAPSHOT.contains(drill));
+        assertThat(json(attempt("drill check -w json").output()).get("passed").asBoolean())
+                .as("passed without a repair")
+                .isFalse();
+        List<StatedLoss> stated = new ArrayList<>();
+        List<String> typed = repair(drill, stated);
+        JsonNode outcome = json(run("drill check --wait 60s -w json").output());
+        List<DrillWriter.Write> written = writer.end();
+
+        Set<String> kept = verify(login(drill), witness, FROM_SNAPSHOT.contains(drill) ? 100 : 200);
+        List<DrillWriter.Write> lost =
+                written.stream().filter(write -> !kept.contains(write.key())).toList();
+        long clusterId = written.getFirst().clusterId();
+        stated.forEach(statement -> statement.assertCovers(lost, clusterId));
+        assertThat(lost)
+                .as("lost, although a survivor had them")
+                .noneMatch(write -> write.clusterId() == clusterId && surviving.contains(write.key()));
+        List<String> ofSecondCluster = lost.stream()
+                .filter(write -> write.clusterId() != clusterId)
+                .map(DrillWriter.Write::key)
+                .toList();
+        if (!ofSecondCluster.isEmpty()) {
+            assertThat(inLogs(writer, "etcd.parked-*")).containsAll(ofSecondCluster);
+        }
+        System.out.printf(
+                "%s on %s: healthy after %d s, %d of %d acknowledged writes lost, by %s%n",
+                drill,
+                spec().etcd().version(),
+                outcome.get("seconds_to_healthy").asLong(),
+                lost.size(),
+                written.size(),
+                typed);
+        return lost.size();
+    }
+
+    DrillWriter writer() throws InterruptedException {
+        ClusterSpec spec = spec();
+        Path pki = directory().resolve("pki");
+        var tls = new EtcdSettings.Tls(
+                Optional.of(pki.resolve("ca.crt")),
+                Optional.of(pki.resolve("client.crt")),
+                Optional.of(pki.resolve("client.key")),
+                false);
+        return new DrillWriter(spec.members().stream()
+                .collect(Collectors.toMap(
+                        NodeSpec::name,
+                        member -> new EtcdSettings(
+                                List.of(new Endpoint(new MemberUrls(spec).advertiseClients(member))),
+                                tls,
+                                Optional.empty(),
+                                EtcdSettings.Timeouts.DEFAULT,
+                                EtcdSettings.KeepAlive.DEFAULT))));
+    }
+
+    /** The keys of {@code writer} that grep finds in the members' write-ahead logs, in the data directories of that name. */
+    private Set<String> inLogs(DrillWriter writer, String directories) {
+        String script = "LC_ALL=C grep -ahosE \"$2\" var/lib/$1/member/wal/*.wal || true";
+        return spec().members().stream()
+                .map(member -> hosts.map(real -> real.disk(hostAt(member.address())))
+                        .orElse(directory().resolve("members").resolve(member.name())))
+                .flatMap(root -> Shell.run(root, List.of("sh", "-c", script, "sh", directories, writer.keys()))
+                        .lines())
+                .collect(Collectors.toSet());
+    }
+
+    private String hostAt(String address) {
+        return hosts.orElseThrow().names().get(addresses.indexOf(address));
+    }
+
+    /** Also deletes the drill's list of them, so that the console really tries to connect. Returns their names. */
+    private List<String> powerOffLostHosts() throws IOException {
+        Path list = new ClusterHome(directory()).lostHosts();
+        if (hosts.isEmpty() || !Files.exists(list)) {
+            return List.of();
+        }
+        List<String> lost = Files.readAllLines(list).stream().map(this::hostAt).toList();
+        lost.forEach(hosts.get()::powerOff);
+        Files.delete(list);
+        return lost;
+    }
+
+    /** The name of the member that leads. */
+    String leader() {
+        JsonNode statuses = json(etcdctl(List.of(), "endpoint status -w json"));
+        return spec().members()
+                .get(statuses.findValuesAsText("member_id")
+                        .indexOf(statuses.findValue("leader").asText()))
+                .name();
     }
 
     /** Starts {@code drill} and ends it without a repair: the cluster must be the same as before. */
@@ -171,27 +297,49 @@ final class DrillOperator {
         return drill.equals("locked-out") ? List.of("--user", "root:" + PASSWORD) : List.of();
     }
 
-    private List<String> repair(String drill) {
+    /** Returns the lines that were typed, and adds what was said about losses to {@code stated}. */
+    private List<String> repair(String drill, List<StatedLoss> stated) {
         List<String> typed = new ArrayList<>();
         Result assessment = attempt("recover -w json");
         do {
             assertThat(typed).as("repairs before %s", assessment).hasSizeLessThan(MOST_REPAIRS);
-            typed.add(recommended(json(assessment.output())));
-            run(typed.getLast());
+            JsonNode found = json(assessment.output());
+            stated.add(new StatedLoss(advice(found).path("effect").asText()));
+            typed.add(recommended(found));
+            stated.addAll(confirm(typed.getLast()));
             assessment = attempt(
                     "recover -w json " + login(drill).stream().map(Quoting::of).collect(Collectors.joining(" ")));
         } while (assessment.status() != 0);
         return typed;
     }
 
-    /** The first advice, with what only the operator knows: spare hosts, a password, how to repair the network. */
-    private String recommended(JsonNode assessment) {
+    /** Runs {@code line}. If it is a recovery, returns the loss that it states before the confirmation and at its end. */
+    private List<StatedLoss> confirm(String line) {
+        if (!RECOVERY.matcher(line).lookingAt()) {
+            run(line);
+            return List.of();
+        }
+        String question = String.join(" ", attempt(line.replace(" --yes", "")).error());
+        assertThat(question).contains("needs confirmation");
+        String progress = String.join("\n", run(line).error());
+        assertThat(progress).containsPattern(DONE);
+        return List.of(
+                new StatedLoss(question.substring(question.indexOf("needs confirmation"))),
+                new StatedLoss(DONE.split(progress, 2)[1]));
+    }
+
+    private static JsonNode advice(JsonNode assessment) {
         // Only the operator knows that hosts or a password are lost for good, so a harmless check is recommended first.
         int choice = Set.of("unknown", "locked-out")
                         .contains(assessment.get("condition").asText())
                 ? 1
                 : 0;
-        String command = assessment.at("/advice/" + choice + "/command").asText();
+        return assessment.at("/advice/" + choice);
+    }
+
+    /** The first advice, with what only the operator knows: spare hosts, a password, how to repair the network. */
+    private String recommended(JsonNode assessment) {
+        String command = advice(assessment).path("command").asText();
         if (assessment.get("condition").asText().equals("network-split")
                 && spec().service().onHosts()) {
             return "host exec --yes -- nft flush ruleset; wait healthy";
@@ -205,11 +353,13 @@ final class DrillOperator {
                 + " --yes";
     }
 
-    private void verify(List<String> login, String witness, int keysOfDrill) {
+    /** Returns the values that all members have. */
+    private Set<String> verify(List<String> login, String witness, int keysOfDrill) {
         etcdctl(login, "endpoint health");
         JsonNode status = json(etcdctl(login, "endpoint status -w json"));
         assertThat(Set.copyOf(status.findValuesAsText("member_id"))).hasSize(3);
         assertThat(Set.copyOf(status.findValuesAsText("cluster_id"))).hasSize(1);
+        List<List<String>> ofEach = new ArrayList<>();
         for (String endpoint : endpoints()) {
             List<String> values = etcdctl(endpoint, login, "get / --from-key --print-value-only")
                     .lines()
@@ -219,7 +369,11 @@ final class DrillOperator {
                     .as(endpoint)
                     .filteredOn(value -> value.startsWith("intact:"))
                     .hasSize(keysOfDrill);
+            ofEach.add(values);
         }
+        Set<String> common = new HashSet<>(ofEach.getFirst());
+        ofEach.forEach(values -> common.retainAll(Set.copyOf(values)));
+        return common;
     }
 
     private List<String> endpoints() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.sandbox.SandboxProcesses;
 import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.SlowDisk;
 import dev.quorate.time.Polling;
 import dev.quorate.time.Sleeper;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -55,7 +57,7 @@ class DrillsIT {
 
     @ParameterizedTest
     @MethodSource("drills")
-    void isPassedByDoingWhatRecoverRecommends(String drill) {
+    void isPassedByDoingWhatRecoverRecommends(String drill) throws Exception {
         operator.pass(drill);
     }
 
@@ -70,6 +72,37 @@ class DrillsIT {
     @MethodSource("drills")
     void isUndoneWithoutARepair(String drill) {
         operator.giveUp(drill);
+    }
+
+    @Tag("long")
+    @Test
+    void aSurvivorThatHadFallenBehindLosesNoMoreThanWasStated() throws Exception {
+        String survivor = operator.leader().equals("etcd3") ? "etcd2" : "etcd3";
+        operator.beforeDisaster(() -> {
+            SandboxProcesses.endAllBelow(operator.directory().resolve("members/" + survivor));
+            LockSupport.parkNanos(Duration.ofSeconds(5).toNanos());
+        });
+
+        assertThat(operator.pass("quorum-lost")).isPositive();
+    }
+
+    /** The mean since the member started is still good. */
+    @Test
+    void aLeaderWhoseDiskHasBecomeSlowIsToldToHandOver() throws Exception {
+        operator.run("put /fast 1;".repeat(100));
+        String slow = operator.leader();
+        long pid = SandboxProcesses.below(operator.directory().resolve("members/" + slow))
+                .getFirst()
+                .pid();
+        try (var _ = operator.writer();
+                var _ = new SlowDisk(pid, "500ms")) {
+            String assessment = operator.attempt("recover").output();
+
+            assertThat(assessment).contains("the disk of the leader is slow", "the leader " + slow + " takes");
+            operator.run(assessment.replaceFirst("(?s).*\ndo: (move-leader [^\n]+).*", "$1 --yes"));
+            assertThat(operator.leader()).isNotEqualTo(slow);
+            assertThat(operator.run("recover").output()).contains("lab: healthy", "the disk of " + slow + " is slow");
+        }
     }
 
     @Test

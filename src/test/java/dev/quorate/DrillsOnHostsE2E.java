@@ -4,14 +4,13 @@ import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All drills on three real hosts with three spares. */
+/** All drills on three real hosts with three spares. {@code -Ddrills=REGEX} selects some. */
 @Tag("long")
 class DrillsOnHostsE2E {
 
@@ -33,15 +32,18 @@ class DrillsOnHostsE2E {
         return drills(EtcdBinaries.V3_5, DrillOperator::giveUp);
     }
 
-    private Stream<DynamicTest> drills(String version, BiConsumer<DrillOperator, String> work) throws IOException {
+    private Stream<DynamicTest> drills(String version, Work work) throws IOException {
         TestHosts hosts = TestHosts.fresh(6);
-        var operator = new DrillOperator(
-                home,
-                "staging",
-                hosts.names().stream().limit(6).map(hosts::address).toList());
+        var operator = new DrillOperator(home, "staging", hosts);
         operator.create(
                 version, "ssh: {user: root, identity: %s, known-hosts: %s}".formatted(hosts.key(), hosts.knownHosts()));
         return operator.drills().stream()
-                .map(drill -> DynamicTest.dynamicTest(drill, () -> work.accept(operator, drill)));
+                .filter(drill -> drill.matches(System.getProperty("drills", ".*")))
+                .map(drill -> DynamicTest.dynamicTest(drill, () -> work.on(operator, drill)));
+    }
+
+    @FunctionalInterface
+    private interface Work {
+        void on(DrillOperator operator, String drill) throws Exception;
     }
 }

@@ -61,13 +61,15 @@ record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
 
     @Override
     public Risk risk(PlanReport preview) {
-        return replacement.risk(preview);
+        return new Risk.Loss(
+                "%s; writes that only %s has are lost to the cluster".formatted(replacement.described(), member()),
+                member());
     }
 
     @Override
     public void done(Invocation line, KnownCluster cluster, PlanReport report) {
         line.note(
-                "%1$s has the data of the majority, of which nothing was lost; what only %1$s had is moved aside on its host"
+                "%1$s has the data of the majority, of which nothing was lost; writes that only %1$s had are lost to the cluster, and moved aside on its host"
                         .formatted(member()));
     }
 }

@@ -72,4 +72,11 @@ public record DataDirectory(MemberLog log, Optional<MemberDatabase> database, Op
     public long highestRevision() {
         return revision() + Math.max(0, lastIndex() - consistentIndex());
     }
+
+    /** The revision that etcd reaches by applying the rest of the log: {@code 15}, or {@code 10 at least (15 at most)}. */
+    public String reachedRevision() {
+        return highestRevision() == revision()
+                ? Long.toString(revision())
+                : "%d at least (%d at most)".formatted(revision(), highestRevision());
+    }
 }

@@ -162,8 +162,8 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
         List<Advice> advice = new ArrayList<>();
         advice.add(new Advice(
                 "recover force-new-cluster" + evidence.scope() + without(),
-                "%scontinues from %s, up to revision %d%s"
-                        .formatted(ifGone(silent), survivor.name(), data.highestRevision(), missing(data))));
+                "%scontinues from %s, up to revision %s%s"
+                        .formatted(ifGone(silent), survivor.name(), data.reachedRevision(), missing(data))));
         if (silent.size() >= atBest.missing()) {
             advice.add(new Advice(
                     "",

@@ -30,7 +30,8 @@ record MemberAdvice(ClusterEvidence evidence) {
             case HOST_SILENT ->
                 new Advice(
                         replace(name) + " --host ADDRESS",
-                        "only if the host of " + name + " is gone for good; else start it again");
+                        "only if the host of " + name + " is gone for good; else start it again; "
+                                + Advice.NOTHING_LOST);
             case SILENT ->
                 evidence.unknown().isPresent() && !evidence.hosts()
                         ? evidence.unknown().get().checkHosts()
@@ -51,7 +52,7 @@ record MemberAdvice(ClusterEvidence evidence) {
     /** The other remedies are sentences. The cause is among the reasons already. */
     private Advice known(String member, KnownLogLine line) {
         return line.remedy().equals(REPLACE)
-                ? new Advice(replace(member), line.cause())
+                ? new Advice(replace(member), line.cause() + "; " + COPIED)
                 : new Advice("", line.remedy().replace(REPLACE, replace(member)));
     }
 
@@ -66,7 +67,8 @@ record MemberAdvice(ClusterEvidence evidence) {
     Advice rebuild(String member) {
         return onHosts(
                 "recover member " + Quoting.of(member) + evidence.scope(),
-                "copies the data of the majority; what only " + member + " has is moved aside on its host");
+                "copies the data of the majority; writes that only " + member
+                        + " has are lost to the cluster, and moved aside on its host");
     }
 
     /** Advice to run a command that needs a cluster file; if only endpoints are known, advice to create it. */

@@ -40,7 +40,7 @@ record RecoverSpace(Optional<Path> snapshot, SnapshotTaker snapshots, long keep,
     @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption(
-                "old values of keys can no longer be read; clients that watch from an old revision must read"
+                "old values of keys can no longer be read, but no current key is lost; clients that watch from an old revision must read"
                         + " all again; one member after another does not respond while it is defragmented");
     }
 }

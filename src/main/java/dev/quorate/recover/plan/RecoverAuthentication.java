@@ -49,7 +49,8 @@ record RecoverAuthentication(Supplier<String> password, PassphraseSource passphr
 
     @Override
     public Risk risk(PlanReport preview) {
-        return new Risk.Disruption("root gets a new password: programs that log in with the old one will be refused");
+        return new Risk.Disruption(
+                "root gets a new password: programs that log in with the old one will be refused; no data is lost");
     }
 
     @Override

@@ -41,7 +41,7 @@ final class Recovery {
     private final String token;
     private final Set<String> without;
     private final Clock clock;
-    private Instant begun = Instant.EPOCH;
+    private Optional<Instant> begun = Optional.empty();
     private boolean servedBefore;
 
     /**
@@ -167,8 +167,9 @@ final class Recovery {
         return new OperatorException(found.withHint(hint), failure);
     }
 
+    /** A recovery of several operations begins with the first. */
     void begin() {
-        begun = clock.instant();
+        begun = Optional.of(begun.orElseGet(clock::instant));
     }
 
     /** Records that the hosts match the cluster file, and tells the operator what is left to do. */
@@ -189,11 +190,16 @@ final class Recovery {
     }
 
     private String outcome(KnownCluster cluster, VerifiedSnapshot data) {
-        return "%s serves again after %d s, with the data up to revision %d of the old cluster; later writes are lost"
+        return "%s, with the data up to revision %d of the old cluster; later writes are lost"
+                .formatted(servesAgain(cluster), data.revision());
+    }
+
+    /** {@code prod serves again after 12 s}, counted from the confirmation. */
+    String servesAgain(KnownCluster cluster) {
+        return "%s serves again after %d s"
                 .formatted(
                         cluster.spec().name(),
-                        Duration.between(begun, clock.instant()).toSeconds(),
-                        data.revision());
+                        Duration.between(begun.orElseThrow(), clock.instant()).toSeconds());
     }
 
     /** Nothing was restored now, which the operator may have expected. */

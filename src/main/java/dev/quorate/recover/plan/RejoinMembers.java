@@ -74,10 +74,15 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
     }
 
     @Override
+    public void begin(KnownCluster cluster) {
+        recovery.begin();
+    }
+
+    @Override
     public void done(Invocation line, KnownCluster cluster, PlanReport report) {
         cluster.recordApplied();
-        line.note("%s serves again with the data of %s; writes that only the others had are lost"
-                .formatted(cluster.spec().name(), survivor.name()));
+        line.note("%s, with the data of %s; writes that only the others had are lost"
+                .formatted(recovery.servesAgain(cluster), survivor.name()));
         recovery.noteLeftOut(line, cluster);
     }
 }

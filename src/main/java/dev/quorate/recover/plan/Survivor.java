@@ -8,7 +8,7 @@ record Survivor(Node node, DataDirectory data) {
 
     /** How much it has: {@code etcd1 has the log up to index 812 of term 4, revision 795}. */
     String described() {
-        return "%s has the log up to index %d of term %d, revision %d"
-                .formatted(node.name(), data.lastIndex(), data.lastTerm(), data.highestRevision());
+        return "%s has the log up to index %d of term %d, revision %s"
+                .formatted(node.name(), data.lastIndex(), data.lastTerm(), data.reachedRevision());
     }
 }
