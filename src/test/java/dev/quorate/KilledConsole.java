@@ -19,7 +19,8 @@ final class KilledConsole {
 
     private static final int KILLED = 128 + 9;
     private static final String BEGINNING = "before the first change";
-    private static final Pattern STAGE = Pattern.compile("stage \\d+ of \\d+: (.+) \\(\\d+ s so far, .*");
+    private static final Pattern STAGE =
+            Pattern.compile("stage \\d+ of \\d+: (.+) \\(\\d+ s so far(, .+?)( and \\d+ more)?\\)");
     private static final Pattern STEP_DONE = Pattern.compile(".+ on .+: done \\(.*");
     private static final Pattern PLAN_DONE = Pattern.compile(".+: (done, \\d+ step|already up to date).*");
 
@@ -33,7 +34,7 @@ final class KilledConsole {
     }
 
     /**
-     * @param killedAt the stages in which a console was killed, each with its targets
+     * @param killedAt the stages in which a console was killed, each with its targets and the stage that follows
      * @param status of the last console, which ended by itself
      */
     record Outcome(List<String> killedAt, int status, String error) {}
@@ -89,7 +90,7 @@ final class KilledConsole {
                 kill(BEGINNING);
             }
             stage.ifPresent(KilledConsole::kill);
-            stage = Optional.of(next.group(1)).filter(name -> !hitBefore.contains(name));
+            stage = Optional.of(next.group(1) + next.group(2)).filter(name -> !hitBefore.contains(name));
         } else if (stage.isPresent()
                 && (PLAN_DONE.matcher(note).matches()
                         || (STEP_DONE.matcher(note).matches() && --stepsLeft == 0))) {

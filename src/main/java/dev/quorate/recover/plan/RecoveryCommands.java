@@ -8,7 +8,11 @@ import dev.quorate.command.Effect;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
+import dev.quorate.etcd.EtcdClient;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.health.ClusterProbe;
+import dev.quorate.health.ClusterState;
+import dev.quorate.health.MemberState;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
@@ -18,6 +22,7 @@ import dev.quorate.operation.RootCertificate;
 import dev.quorate.passphrase.NewPasswordFlags;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
+import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.snapshot.SnapshotFolder;
 import dev.quorate.snapshot.VerifiedSnapshot;
 import dev.quorate.spec.NodeSpec;
@@ -154,7 +159,7 @@ final class RecoveryCommands implements CommandGroup {
 
     private void forceInPlace(Invocation line, KnownCluster cluster, NodeSpec survivor) throws Exception {
         Recovery recovery = recovery(line, cluster);
-        boolean resumed = RejoinMembers.isDue(cluster, survivor, recovery);
+        boolean resumed = RejoinMembers.isDue(cluster, survivor, recovery, () -> isHealthy(cluster));
         if (!resumed) {
             shared.operations().run(line, cluster, new ForceInPlace(cluster, survivor, recovery));
             if (line.dryRun()) {
@@ -163,6 +168,13 @@ final class RecoveryCommands implements CommandGroup {
             }
         }
         run(line, cluster, new RejoinMembers(survivor, recovery, resumed || line.assumeYes()));
+    }
+
+    private boolean isHealthy(KnownCluster cluster) throws InterruptedException {
+        try (EtcdClient client = shared.clients().connect(shared.operations().connection(cluster))) {
+            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                    && state.members().stream().allMatch(MemberState::healthy);
+        }
     }
 
     /** Afterwards the saved connection follows members that have new addresses. */

@@ -40,10 +40,14 @@ record RecoveryRecord(Instant begun, String subject, String mark, String token, 
 
     /** Ends the recovery: the next one begins anew. Belongs after the operator was told that it is complete. */
     static void delete(ClusterHome home) {
+        delete(file(home));
+    }
+
+    static void delete(Path journal) {
         try {
-            Files.deleteIfExists(file(home));
+            Files.deleteIfExists(journal);
         } catch (IOException e) {
-            throw new OperatorException(Failure.of(ExitCode.IO, "cannot delete " + file(home)), e);
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot delete " + journal), e);
         }
     }
 

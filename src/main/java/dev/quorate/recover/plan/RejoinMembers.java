@@ -15,6 +15,7 @@ import dev.quorate.provision.step.host.KeepRecord;
 import dev.quorate.provision.step.member.StartMember;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.NodeSpec;
+import dev.quorate.time.Polling;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,11 +41,17 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
                 Optional.of(context.timestamp() + "\n"));
     }
 
-    /** Whether an interrupted recovery has come as far as this operation. */
-    static boolean isDue(KnownCluster cluster, NodeSpec survivor, Recovery recovery) {
+    /**
+     * Whether an interrupted recovery has come as far as this operation.
+     *
+     * @param healthy whether all members serve. If they have all joined and do not, the quorum has been lost once more
+     */
+    static boolean isDue(KnownCluster cluster, NodeSpec survivor, Recovery recovery, Polling.Condition healthy)
+            throws InterruptedException {
         JoinedMembers joined = JoinedMembers.of(cluster.home());
         return Files.exists(journal(cluster.home(), survivor))
-                && recovery.members(cluster.spec()).stream().anyMatch(member -> !joined.has(member.name()));
+                && (recovery.members(cluster.spec()).stream().anyMatch(member -> !joined.has(member.name()))
+                        || healthy.holds());
     }
 
     @Override
@@ -63,9 +70,7 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
                 List.of(
                         Stage.parallel(context.current(), member -> new StartMember(member.node())),
                         Stage.of(context.awaitHealthy())),
-                new ClusterUp(recovery.options()).plan(context),
-                List.of(Stage.of(new KeepRecord(
-                        context.tools().here(), "end recovery", journal(context.home(), survivor), Optional.empty()))));
+                new ClusterUp(recovery.options()).plan(context));
     }
 
     @Override
@@ -84,5 +89,6 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
         line.note("%s, with the data of %s; writes that only the others had are lost"
                 .formatted(recovery.servesAgain(cluster), survivor.name()));
         recovery.noteLeftOut(line, cluster);
+        RecoveryRecord.delete(journal(cluster.home(), survivor));
     }
 }
