@@ -2,6 +2,7 @@ package dev.quorate.authority;
 
 import dev.quorate.operation.OperationContext;
 import dev.quorate.pki.store.PkiStore;
+import dev.quorate.plan.Deferred;
 import dev.quorate.plan.RememberingStep;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -114,6 +116,22 @@ final class CertificateInstallation {
                 distributions.keySet(),
                 layout -> new RestartSilentMember(
                         layout.node(), cluster.etcd(List.of(layout)), RestartCause.first(causes(layout))));
+    }
+
+    /** {@code stage}, which a dry run leaves open while files are to be distributed: it would wait for each broken member. */
+    Stage afterDistribution(Stage stage) {
+        return Stage.parallel(
+                stage.steps(),
+                step -> new Deferred(
+                        step.title(),
+                        step.target(),
+                        DistributeCertificates.TITLE,
+                        List.of(),
+                        () -> Optional.of(step).filter(_ -> isDistributed())));
+    }
+
+    private boolean isDistributed() {
+        return distributions.values().stream().allMatch(step -> step.last() instanceof StepState.Done);
     }
 
     private RestartMember restart(NodeLayout layout, List<RestartCause> causes, RestartRules rules) {

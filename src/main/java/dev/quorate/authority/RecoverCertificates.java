@@ -82,9 +82,9 @@ record RecoverCertificates(boolean newAuthority, PassphraseSource passphrases, C
                 installation.record(),
                 installation.restartSilent(),
                 installation.start(),
-                Stage.of(context.awaitHealthy()),
+                installation.afterDistribution(Stage.of(context.awaitHealthy())),
                 installation.restartAfterRepair(),
-                installation.check());
+                installation.afterDistribution(installation.check()));
     }
 
     /** If all members work with another CA, the one on this machine is out of date, and would lock their clients out. */

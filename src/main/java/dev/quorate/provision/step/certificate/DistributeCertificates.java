@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DistributeCertificates extends InformedStep<PresentFiles> {
 
+    public static final String TITLE = "distribute certificates";
+
     private final Host host;
     private final List<NodeFile> files;
     private final Supplier<Set<Path>> awaited;
@@ -45,7 +47,7 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
 
     @Override
     public String title() {
-        return "distribute certificates";
+        return TITLE;
     }
 
     @Override
