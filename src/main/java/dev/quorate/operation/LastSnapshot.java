@@ -6,6 +6,6 @@ import java.time.Instant;
 /**
  * The newest snapshot of a cluster that is kept on this machine.
  *
- * @param revision 0 if it has no manifest that says it
+ * @param revision of its newest key
  */
 public record LastSnapshot(Path file, Instant saved, long revision) {}

@@ -226,8 +226,7 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
     }
 
     private static String losing(LastSnapshot snapshot) {
-        String revision = snapshot.revision() == 0 ? "" : ", revision " + snapshot.revision();
-        return "loses all writes since " + time(snapshot.saved()) + revision;
+        return "loses all writes after revision %d, saved %s".formatted(snapshot.revision(), time(snapshot.saved()));
     }
 
     private static String time(Instant time) {

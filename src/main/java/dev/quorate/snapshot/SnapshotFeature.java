@@ -58,12 +58,8 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
         List<KeptSnapshot> snapshots = new LocalStorage(folder).snapshots();
         return snapshots.stream()
                 .sorted(KeptSnapshot.NEWEST_FIRST)
-                .filter(SnapshotFeature::isUndamaged)
-                .findFirst()
-                .map(newest -> new LastSnapshot(
-                        newest.file(),
-                        newest.saved(),
-                        newest.manifest().map(SnapshotManifest::revision).orElse(0L)));
+                .flatMap(snapshot -> ifUndamaged(snapshot).stream())
+                .findFirst();
     }
 
     private SnapshotLocations locations(ClusterChoice choice) {
@@ -74,12 +70,13 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                 remote -> new RcloneStorage(shared.thisMachine(), remote, shared.home()));
     }
 
-    private static boolean isUndamaged(KeptSnapshot snapshot) {
+    /** Without a manifest, the time is that of the file, which may be a copy: only the revision tells what a restore loses. */
+    private static Optional<LastSnapshot> ifUndamaged(KeptSnapshot snapshot) {
         try {
-            SnapshotFile.existing(snapshot.file().toString()).checkedDigest();
-            return true;
+            VerifiedSnapshot verified = VerifiedSnapshot.of(snapshot.file());
+            return Optional.of(new LastSnapshot(snapshot.file(), verified.saved(), verified.revision()));
         } catch (OperatorException e) {
-            return false;
+            return Optional.empty();
         }
     }
 

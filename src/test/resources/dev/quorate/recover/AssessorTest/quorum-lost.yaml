@@ -10,7 +10,7 @@ advice:
   - command: ""
     effect: "start 1 of the hosts of etcd3, etcd4, etcd5, then cluster up prod; nothing is lost"
   - command: recover restore 20261218T020000Z.db prod --without etcd3 --without etcd4 --without etcd5
-    effect: loses all writes since 2026-12-18 03:00 UTC, revision 12
+    effect: loses all writes after revision 12, saved 2026-12-18 03:00 UTC
 members:
   - name: etcd1
     condition: stopped
