@@ -1,28 +1,21 @@
 package dev.quorate;
 
+import static dev.quorate.DrillClients.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.Program.Result;
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.operation.ClusterHome;
 import dev.quorate.output.Quoting;
-import dev.quorate.spec.ClusterSpec;
-import dev.quorate.spec.MemberUrls;
 import dev.quorate.spec.NodeSpec;
-import dev.quorate.spec.file.ClusterFile;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +23,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Does drills as an operator who types what {@code recover} recommends, while clients write. Verifies the outcome with etcdctl, and
@@ -120,12 +112,12 @@ final class DrillOperator {
         return result;
     }
 
-    Path directory() {
-        return home.resolve("clusters").resolve(cluster);
+    DrillClients clients() {
+        return new DrillClients(directory());
     }
 
-    private ClusterSpec spec() {
-        return ClusterFile.load(directory().resolve("cluster.yaml"));
+    Path directory() {
+        return home.resolve("clusters").resolve(cluster);
     }
 
     /** Runs {@code action} when the next drill has written its keys, just before its disaster. */
@@ -147,7 +139,7 @@ final class DrillOperator {
         prepare(drill);
         String witness;
         int lost;
-        try (DrillWriter writer = writer()) {
+        try (DrillWriter writer = clients().writer()) {
             witness = start(drill);
             writer.slowDown();
             List<String> off = powerOffLostHosts();
@@ -175,7 +167,7 @@ final class DrillOperator {
         JsonNode outcome = json(run("drill check --wait 60s -w json").output());
         List<DrillWriter.Write> written = writer.end();
 
-        Set<String> kept = verify(login(drill), witness, FROM_SNAPSHOT.contains(drill) ? 100 : 200);
+        Set<String> kept = clients().verify(login(drill), witness, FROM_SNAPSHOT.contains(drill) ? 100 : 200);
         List<DrillWriter.Write> lost =
                 written.stream().filter(write -> !kept.contains(write.key())).toList();
         long clusterId = written.getFirst().clusterId();
@@ -193,7 +185,7 @@ final class DrillOperator {
         System.out.printf(
                 "%s on %s: healthy after %d s, %d of %d acknowledged writes lost, by %s%n",
                 drill,
-                spec().etcd().version(),
+                clients().spec().etcd().version(),
                 outcome.get("seconds_to_healthy").asLong(),
                 lost.size(),
                 written.size(),
@@ -201,29 +193,10 @@ final class DrillOperator {
         return lost.size();
     }
 
-    DrillWriter writer() throws InterruptedException {
-        ClusterSpec spec = spec();
-        Path pki = directory().resolve("pki");
-        var tls = new EtcdSettings.Tls(
-                Optional.of(pki.resolve("ca.crt")),
-                Optional.of(pki.resolve("client.crt")),
-                Optional.of(pki.resolve("client.key")),
-                false);
-        return new DrillWriter(spec.members().stream()
-                .collect(Collectors.toMap(
-                        NodeSpec::name,
-                        member -> new EtcdSettings(
-                                List.of(new Endpoint(new MemberUrls(spec).advertiseClients(member))),
-                                tls,
-                                Optional.empty(),
-                                EtcdSettings.Timeouts.DEFAULT,
-                                EtcdSettings.KeepAlive.DEFAULT))));
-    }
-
     /** The keys of {@code writer} that grep finds in the members' write-ahead logs, in the data directories of that name. */
     private Set<String> inLogs(DrillWriter writer, String directories) {
         String script = "LC_ALL=C grep -ahosE \"$2\" var/lib/$1/member/wal/*.wal || true";
-        return spec().members().stream()
+        return clients().spec().members().stream()
                 .map(member -> hosts.map(real -> real.disk(hostAt(member.address())))
                         .orElse(directory().resolve("members").resolve(member.name())))
                 .flatMap(root -> Shell.run(root, List.of("sh", "-c", script, "sh", directories, writer.keys()))
@@ -247,48 +220,33 @@ final class DrillOperator {
         return lost;
     }
 
-    /** The name of the member that leads. */
-    String leader() {
-        JsonNode statuses = json(etcdctl(List.of(), "endpoint status -w json"));
-        return spec().members()
-                .get(statuses.findValuesAsText("member_id")
-                        .indexOf(statuses.findValue("leader").asText()))
-                .name();
-    }
-
     /** Starts {@code drill} and ends it without a repair: the cluster must be the same as before. */
     void giveUp(String drill) {
         prepare(drill);
-        Set<String> before = identity();
+        Set<String> before = clients().identity();
         end(start(drill));
-        assertThat(identity()).isEqualTo(before);
+        assertThat(clients().identity()).isEqualTo(before);
     }
 
     /** The newest version can only be the goal of an upgrade. */
     private void prepare(String drill) {
-        if (drill.equals(UPGRADE) && spec().etcd().version().toString().equals(EtcdBinaries.V3_7)) {
+        if (drill.equals(UPGRADE)
+                && clients().spec().etcd().version().toString().equals(EtcdBinaries.V3_7)) {
             run("cluster downgrade " + EtcdBinaries.V3_6 + " --yes");
         }
-    }
-
-    private Set<String> identity() {
-        JsonNode status = json(etcdctl(List.of(), "endpoint status -w json"));
-        return Stream.of("cluster_id", "member_id", "version")
-                .flatMap(field -> status.findValuesAsText(field).stream())
-                .collect(Collectors.toSet());
     }
 
     /** Returns the value of a key that is not the drill's own. */
     private String start(String drill) {
         String witness = UUID.randomUUID().toString();
-        etcdctl(List.of(), "put witness " + witness);
+        clients().etcdctl(List.of(), "put witness " + witness);
         run("drill start %s %s --yes".formatted(drill, cluster));
         return witness;
     }
 
     private void end(String witness) {
         run("drill end --yes");
-        verify(List.of(), witness, 0);
+        clients().verify(List.of(), witness, 0);
         run("cluster drift");
         assertThat(directory().resolve("drill")).doesNotExist();
     }
@@ -341,71 +299,16 @@ final class DrillOperator {
     private String recommended(JsonNode assessment) {
         String command = advice(assessment).path("command").asText();
         if (assessment.get("condition").asText().equals("network-split")
-                && spec().service().onHosts()) {
+                && clients().spec().service().onHosts()) {
             return "host exec --yes -- nft flush ruleset; wait healthy";
         }
         assertThat(command).as("the advice of %s", assessment).isNotEmpty();
-        List<String> used = spec().members().stream().map(NodeSpec::address).toList();
+        List<String> used =
+                clients().spec().members().stream().map(NodeSpec::address).toList();
         Iterator<String> spares =
                 addresses.stream().filter(address -> !used.contains(address)).iterator();
         return Pattern.compile("ADDRESS").matcher(command).replaceAll(_ -> spares.next())
                 + (command.startsWith("recover auth") ? " --new-password-env NEW_PASSWORD" : "")
                 + " --yes";
-    }
-
-    /** Returns the values that all members have. */
-    private Set<String> verify(List<String> login, String witness, int keysOfDrill) {
-        etcdctl(login, "endpoint health");
-        JsonNode status = json(etcdctl(login, "endpoint status -w json"));
-        assertThat(Set.copyOf(status.findValuesAsText("member_id"))).hasSize(3);
-        assertThat(Set.copyOf(status.findValuesAsText("cluster_id"))).hasSize(1);
-        List<List<String>> ofEach = new ArrayList<>();
-        for (String endpoint : endpoints()) {
-            List<String> values = etcdctl(endpoint, login, "get / --from-key --print-value-only")
-                    .lines()
-                    .toList();
-            assertThat(values).as(endpoint).filteredOn(witness::equals).hasSize(1);
-            assertThat(values)
-                    .as(endpoint)
-                    .filteredOn(value -> value.startsWith("intact:"))
-                    .hasSize(keysOfDrill);
-            ofEach.add(values);
-        }
-        Set<String> common = new HashSet<>(ofEach.getFirst());
-        ofEach.forEach(values -> common.retainAll(Set.copyOf(values)));
-        return common;
-    }
-
-    private List<String> endpoints() {
-        ClusterSpec spec = spec();
-        return spec.members().stream()
-                .map(new MemberUrls(spec)::advertiseClients)
-                .toList();
-    }
-
-    private String etcdctl(List<String> login, String line) {
-        return etcdctl(String.join(",", endpoints()), login, line);
-    }
-
-    private String etcdctl(String endpoints, List<String> login, String line) {
-        List<String> words =
-                new ArrayList<>(List.of(EtcdBinaries.etcdctl(EtcdBinaries.V3_6).toString(), "--endpoints", endpoints));
-        words.addAll(List.of(
-                "--cacert=ca.crt",
-                "--cert=client.crt",
-                "--key=client.key",
-                "--dial-timeout=30s",
-                "--command-timeout=30s"));
-        words.addAll(login);
-        words.addAll(List.of(line.split(" ")));
-        return Shell.run(directory().resolve("pki"), words);
-    }
-
-    private static JsonNode json(String text) {
-        try {
-            return new ObjectMapper().readTree(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(text, e);
-        }
     }
 }

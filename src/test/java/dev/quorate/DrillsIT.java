@@ -77,7 +77,7 @@ class DrillsIT {
     @Tag("long")
     @Test
     void aSurvivorThatHadFallenBehindLosesNoMoreThanWasStated() throws Exception {
-        String survivor = operator.leader().equals("etcd3") ? "etcd2" : "etcd3";
+        String survivor = operator.clients().leader().equals("etcd3") ? "etcd2" : "etcd3";
         operator.beforeDisaster(() -> {
             SandboxProcesses.endAllBelow(operator.directory().resolve("members/" + survivor));
             LockSupport.parkNanos(Duration.ofSeconds(5).toNanos());
@@ -90,17 +90,17 @@ class DrillsIT {
     @Test
     void aLeaderWhoseDiskHasBecomeSlowIsToldToHandOver() throws Exception {
         operator.run("put /fast 1;".repeat(100));
-        String slow = operator.leader();
+        String slow = operator.clients().leader();
         long pid = SandboxProcesses.below(operator.directory().resolve("members/" + slow))
                 .getFirst()
                 .pid();
-        try (var _ = operator.writer();
+        try (var _ = operator.clients().writer();
                 var _ = new SlowDisk(pid, "500ms")) {
             String assessment = operator.attempt("recover").output();
 
             assertThat(assessment).contains("the disk of the leader is slow", "the leader " + slow + " takes");
             operator.run(assessment.replaceFirst("(?s).*\ndo: (move-leader [^\n]+).*", "$1 --yes"));
-            assertThat(operator.leader()).isNotEqualTo(slow);
+            assertThat(operator.clients().leader()).isNotEqualTo(slow);
             assertThat(operator.run("recover").output()).contains("lab: healthy", "the disk of " + slow + " is slow");
         }
     }

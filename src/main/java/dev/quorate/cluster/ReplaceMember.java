@@ -1,5 +1,6 @@
 package dev.quorate.cluster;
 
+import dev.quorate.command.Invocation;
 import dev.quorate.guard.Risk;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.ClusterStages;
@@ -170,5 +171,10 @@ record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions opt
         String where = old.address().equals(member.address()) ? "" : " at " + member.address();
         return "%s leaves the cluster, its data is moved aside, and it joins again%s with a copy of the others' data"
                 .formatted(member.name(), where);
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        line.note(member.name() + " has the data of the other members, of which nothing was lost");
     }
 }

@@ -98,9 +98,6 @@ final class ResizeCommands implements CommandGroup {
         ReplaceMember replacement = new ReplaceMember(
                 "member replace", old, changed.member(old.name()), changes.options(line), changes.snapshots());
         changes.operations().get().run(line, changed, replacement);
-        if (!line.dryRun()) {
-            line.note(old.name() + " has the data of the other members, of which nothing was lost");
-        }
         if (line.given(HOST) || changed.home().isAdopted()) {
             changes.updateConnection(line, changed);
         }

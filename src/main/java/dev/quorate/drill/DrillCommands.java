@@ -14,6 +14,7 @@ import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
+import dev.quorate.x509.PassphraseSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -106,12 +107,9 @@ record DrillCommands(ClusterChoice choice, Supplier<DrillRunner> drills, Functio
     }
 
     private void check(Invocation line) throws InterruptedException {
-        DrillOutcomeView outcome = drills.get()
-                .check(
-                        () -> choice.cluster(line),
-                        tools.apply(line).passphrases(),
-                        line.get(WAIT).orElse(Duration.ZERO),
-                        line.dryRun());
+        PassphraseSource passphrases = tools.apply(line).passphrases();
+        Duration wait = line.get(WAIT).orElse(Duration.ZERO);
+        DrillOutcomeView outcome = drills.get().check(() -> choice.cluster(line), passphrases, wait, line.dryRun());
         line.print(outcome);
         String drill = "the drill " + outcome.record().drill().word();
         if (!outcome.passed()) {
