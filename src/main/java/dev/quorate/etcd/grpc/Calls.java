@@ -23,6 +23,9 @@ final class Calls {
     static final Metadata.Key<String> HAS_LEADER = Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
     private static final Duration ELECTION_PAUSE = Duration.ofMillis(100);
 
+    /** A call that is cancelled after this time, by Ctrl-C or by the prompt's health check, counts as unanswered. */
+    private static final Duration OVERDUE = Duration.ofMillis(500);
+
     private final List<Endpoint> endpoints;
     private final Channels channels;
     private final TokenAuthentication authentication;
@@ -143,7 +146,7 @@ final class Calls {
                 return answer;
             } catch (CallFailedException e) {
                 if (e.unanswered()) {
-                    channels.suspect(e.endpoint());
+                    avoid(e);
                 }
                 switch (retries.after(e)) {
                     case GIVE_UP -> throw e;
@@ -159,6 +162,13 @@ final class Calls {
         }
     }
 
+    private void avoid(CallFailedException unanswered) {
+        channels.suspect(unanswered.endpoint());
+        if (endpoints.size() > 1 && !unanswered.disconnected()) {
+            channels.reconnect(endpoints);
+        }
+    }
+
     private <Q, A> A attempt(Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline)
             throws CallFailedException, InterruptedException {
         Metadata headers = new Metadata();
@@ -166,6 +176,14 @@ final class Calls {
         if (rpc.needsLeader()) {
             headers.put(HAS_LEADER, "true");
         }
-        return UnaryCall.send(channel, rpc.method(), request, headers, deadline);
+        long sent = System.nanoTime();
+        try {
+            return UnaryCall.send(channel, rpc.method(), request, headers, deadline);
+        } catch (InterruptedException e) {
+            if (System.nanoTime() - sent > OVERDUE.toNanos()) {
+                channels.suspect(channel.endpoint());
+            }
+            throw e;
+        }
     }
 }

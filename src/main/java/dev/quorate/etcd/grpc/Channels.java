@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +29,7 @@ final class Channels implements AutoCloseable {
     private final @Nullable Channels fallback;
     private final Map<Endpoint, EndpointChannel> channels = new LinkedHashMap<>();
     private final Set<Endpoint> withoutStreams;
+    private final Set<Endpoint> suspects;
     private volatile @Nullable Endpoint lastGood;
     private @Nullable Channels bulk;
     private boolean closed;
@@ -41,6 +43,7 @@ final class Channels implements AutoCloseable {
         this.traffic = Traffic.CALLS;
         this.fallback = null;
         this.withoutStreams = ConcurrentHashMap.newKeySet();
+        this.suspects = ConcurrentHashMap.newKeySet();
     }
 
     private Channels(Channels parent) {
@@ -51,6 +54,7 @@ final class Channels implements AutoCloseable {
         this.traffic = Traffic.BULK;
         this.fallback = parent;
         this.withoutStreams = parent.withoutStreams;
+        this.suspects = parent.suspects;
         this.lastGood = parent.lastGood;
     }
 
@@ -133,12 +137,27 @@ final class Channels implements AutoCloseable {
     /** Records that {@code endpoint} answered: calls go there first from now on. */
     void good(Endpoint endpoint) {
         lastGood = endpoint;
-        of(endpoint).suspect(false);
+        suspects.remove(endpoint);
     }
 
     /** Records that {@code endpoint} left a call unanswered: others are tried before it. */
     void suspect(Endpoint endpoint) {
-        of(endpoint).suspect(true);
+        suspects.add(endpoint);
+    }
+
+    /**
+     * Lets the next call go to one of {@code endpoints} that completes a new handshake. A connection to a host that is cut off
+     * stays ready for seconds, and a timeout does not show which host that is: a follower also waits for a lost leader.
+     */
+    void reconnect(List<Endpoint> endpoints) {
+        List<EndpointChannel> open;
+        synchronized (this) {
+            open = endpoints.stream()
+                    .map(channels::get)
+                    .filter(Objects::nonNull)
+                    .toList();
+        }
+        open.forEach(EndpointChannel::reconnect);
     }
 
     /** Whether the member at {@code endpoint} is known not to support range streams. */
@@ -200,7 +219,7 @@ final class Channels implements AutoCloseable {
         List<EndpointChannel> order = new ArrayList<>();
         endpoints.stream().distinct().forEach(endpoint -> order.add(of(endpoint)));
         order.sort(Comparator.comparing((EndpointChannel channel) -> avoided.contains(channel.endpoint()))
-                .thenComparing(EndpointChannel::suspected)
+                .thenComparing(channel -> suspects.contains(channel.endpoint()))
                 .thenComparing(channel -> !channel.endpoint().equals(lastGood)));
         return order;
     }

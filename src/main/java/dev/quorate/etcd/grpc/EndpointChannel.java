@@ -14,7 +14,6 @@ final class EndpointChannel {
     private final Endpoint endpoint;
     private final Supplier<ManagedChannel> maker;
     private ManagedChannel channel;
-    private volatile boolean suspect;
 
     EndpointChannel(Endpoint endpoint, Supplier<ManagedChannel> maker) {
         this.endpoint = endpoint;
@@ -46,13 +45,9 @@ final class EndpointChannel {
         return new ReadyChannel(endpoint, channel);
     }
 
-    /** Whether a call has gone unanswered since the last successful one. */
-    boolean suspected() {
-        return suspect;
-    }
-
-    void suspect(boolean now) {
-        suspect = now;
+    /** Lets the next call open a new connection. Calls and streams that have begun keep the old one. */
+    synchronized void reconnect() {
+        channel.enterIdle();
     }
 
     synchronized void close() {

@@ -236,6 +236,42 @@ final class FailoverIT {
         }
     }
 
+    /** Two members hang behind open connections, as a leader that is cut off and a follower that waits for it do. */
+    @Test
+    void afterATimeoutTheNextCallGoesToAMemberThatAnswers() {
+        try (EtcdClient hasty = new JetcdClients().connect(with(Duration.ofSeconds(2)))) {
+            etcd.endpoints().reversed().forEach(hasty.maintenance()::status);
+            etcd.server(0).freeze();
+            etcd.server(1).freeze();
+
+            assertThatThrownBy(() -> hasty.membership().list(false)).isInstanceOf(OperatorException.class);
+
+            assertThat(hasty.membership().list(false).members()).hasSize(3);
+        } finally {
+            etcd.servers().forEach(EtcdServer::thaw);
+            etcd.awaitHealthy();
+        }
+    }
+
+    @Test
+    void aMemberIsAvoidedAfterTheOperatorGaveUpWaitingForIt() throws InterruptedException {
+        etcd.endpoints().reversed().forEach(client.maintenance()::status);
+        etcd.server(0).freeze();
+        try {
+            Thread line = Thread.ofPlatform()
+                    .start(() -> assertThatThrownBy(() -> client.membership().list(false))
+                            .isInstanceOf(OperatorException.class));
+            line.join(Duration.ofSeconds(2));
+            line.interrupt();
+            line.join();
+
+            assertThat(client.membership().list(false).members()).hasSize(3);
+        } finally {
+            etcd.server(0).thaw();
+            etcd.awaitHealthy();
+        }
+    }
+
     private void read() {
         read(client);
     }
