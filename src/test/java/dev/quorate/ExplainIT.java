@@ -92,7 +92,18 @@ class ExplainIT {
     @Test
     void aDryRunRenewsNoLease() {
         assertThat(run("lease keep-alive 1f --once --dry-run").error().getFirst())
-                .contains("Lease.LeaseKeepAlive was not sent");
+                .contains("stopped before the first change: Lease.LeaseKeepAlive");
+    }
+
+    @Test
+    void aDryRunShowsTheRequestOfEachLineAndSucceeds() {
+        Program.Result result = run("set dry-run true; put /dry hunter2; user add dry:hunter2; get /dry; user list");
+
+        assertThat(result.error())
+                .satisfiesExactly(
+                        put -> assertThat(put).endsWith("KV.Put key=/dry value=(7 bytes)"),
+                        user -> assertThat(user).contains("Auth.UserAdd name=dry password=***"));
+        assertThat(result).returns("", Program.Result::output).returns(0, Program.Result::status);
     }
 
     private Program.Result run(String lines) {

@@ -6,6 +6,8 @@ public enum Refusal {
     NONE,
     /** Not a refusal: etcd accepts connections but did not answer in time. A retry may succeed. */
     UNANSWERED,
+    /** Not a refusal by etcd: the request would change something, and a dry run does not send it. */
+    DRY_RUN,
     /** Authentication is enabled, but the client is not logged in. */
     NOT_LOGGED_IN,
     WRONG_PASSWORD,

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Asks the operator to confirm a change. {@code --yes} confirms without a question. Without a terminal to ask on, the
- * change is refused.
+ * change is refused. A dry run only shows the question.
  */
 public final class Confirmation {
 
@@ -37,6 +37,10 @@ public final class Confirmation {
     /** @param refusal the error message if the operator does not agree */
     public void of(Risk risk, String refusal) {
         if (line.assumeYes()) {
+            return;
+        }
+        if (line.dryRun()) {
+            line.note("dry run: would ask to confirm: " + risk.consequence());
             return;
         }
         if (!line.interactive()) {

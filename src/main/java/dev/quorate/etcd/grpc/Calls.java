@@ -5,6 +5,7 @@ import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.failure.Refusal;
 import dev.quorate.time.Sleeper;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
@@ -79,10 +80,9 @@ final class Calls {
     <Q> void refuseInDryRun(Rpc<Q, ?> rpc, Q request) {
         TracedRequests.withhold(rpc, request);
         if (readOnly) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "dry run: " + rpc.name() + " was not sent",
-                    "this command has no preview of its changes");
+            String what = "dry run: stopped before the first change: "
+                    + TracedRequests.described(rpc, request).text();
+            throw new OperatorException(new Failure(what, null, ExitCode.INVALID_INPUT, Refusal.DRY_RUN));
         }
     }
 

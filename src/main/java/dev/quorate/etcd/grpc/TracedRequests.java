@@ -28,7 +28,7 @@ final class TracedRequests {
         }
     }
 
-    private static LineTrace.Request described(Rpc<?, ?> rpc, Object request) {
+    static LineTrace.Request described(Rpc<?, ?> rpc, Object request) {
         return new LineTrace.Request(rpc.name(), fields((MessageOrBuilder) request));
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.command.CommandSpec;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.failure.Refusal;
 import dev.quorate.finding.Finding;
 import dev.quorate.session.Session;
 import dev.quorate.shell.line.BindException;
@@ -144,11 +145,21 @@ public final class LineExecutor {
                 try {
                     guard.pass(line, invocation);
                     execute(invocation, session);
+                } catch (OperatorException e) {
+                    endDryRun(e, invocation);
                 } finally {
                     flush(output);
                 }
             });
         });
+    }
+
+    /** The dry run of a command without a preview of its own succeeds when it reaches its first change. */
+    private static void endDryRun(OperatorException thrown, LineInvocation line) {
+        if (!line.dryRun() || thrown.failure().refusal() != Refusal.DRY_RUN) {
+            throw thrown;
+        }
+        line.note(thrown.failure().what());
     }
 
     private void execute(LineInvocation invocation, Session session) throws Exception {
