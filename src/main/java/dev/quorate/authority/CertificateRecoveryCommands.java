@@ -8,6 +8,7 @@ import dev.quorate.command.Invocation;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
 import java.util.List;
@@ -43,7 +44,12 @@ final class CertificateRecoveryCommands implements CommandGroup {
                 .changes(choice::target)
                 .arguments(ClusterChoice.NAME)
                 .flags(ClusterChoice.FILE, NEW_CA)
-                .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                .flags(
+                        PassphraseFlags.FILE,
+                        PassphraseFlags.ENVIRONMENT,
+                        SudoFlags.FILE,
+                        SudoFlags.ENVIRONMENT,
+                        PlanHash.APPROVE)
                 .runs(this::recover));
     }
 

@@ -16,6 +16,7 @@ import dev.quorate.operation.ClusterUp;
 import dev.quorate.operation.DriftView;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.operation.PlanOptions;
 import dev.quorate.operation.PlanView;
 import dev.quorate.operation.RollingChange;
@@ -79,6 +80,7 @@ public final class ClusterCommands implements CommandGroup {
                 command(choice, "up", "Builds the cluster on its hosts, or repairs what is missing", Effect.DISRUPTS)
                         .example("cluster up prod")
                         .flags(PARK, RollingFlags.OUTAGE, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                        .flags(PlanHash.APPROVE)
                         .details(ClusterHelp.UP)
                         .runs(this::up),
                 command(choice, "drift", "Shows where the hosts differ from the cluster file", Effect.READS)
@@ -88,11 +90,13 @@ public final class ClusterCommands implements CommandGroup {
                         .runs(this::drift),
                 command(choice, "restart", "Restarts members one after another while the others serve", Effect.DISRUPTS)
                         .flags(MEMBERS, RollingFlags.OUTAGE, RollingFlags.SOAK)
+                        .flags(PlanHash.APPROVE)
                         .details(ClusterHelp.RESTART)
                         .runs(this::restart),
                 command(choice, "down", "Removes a cluster, or one member, from its hosts", Effect.DESTROYS)
                         .example("cluster down prod")
                         .flags(MEMBER, PURGE, LAST)
+                        .flags(PlanHash.APPROVE)
                         .details(ClusterHelp.DOWN)
                         .runs(this::down));
     }

@@ -12,6 +12,7 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.operation.PlanOptions;
 import dev.quorate.operation.RollingChange;
 import dev.quorate.passphrase.PassphraseFlags;
@@ -51,7 +52,7 @@ final class MigrateCommands implements CommandGroup {
                     """)
                 .arguments(MEMBERS)
                 .flags(ClusterChoice.FILE, ClusterCommands.PARK, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
-                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE)
                 .runs(this::migrate));
     }
 

@@ -9,6 +9,7 @@ import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.spec.NodeSpec;
@@ -42,7 +43,8 @@ record RebuildCommands(MemberChanges changes) implements CommandGroup {
                         PassphraseFlags.FILE,
                         PassphraseFlags.ENVIRONMENT,
                         SudoFlags.FILE,
-                        SudoFlags.ENVIRONMENT)
+                        SudoFlags.ENVIRONMENT,
+                        PlanHash.APPROVE)
                 .runs(this::rebuild));
     }
 

@@ -11,6 +11,7 @@ import dev.quorate.command.ValueTypes;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterUp;
 import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.operation.PlanOptions;
 import dev.quorate.operation.RollingChange;
 import dev.quorate.passphrase.PassphraseFlags;
@@ -86,7 +87,7 @@ final class ResizeCommands implements CommandGroup {
                 .longRunning()
                 .effect(effect)
                 .changes(changes.choice()::target)
-                .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+                .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
     }
 
     private void replace(Invocation line) throws Exception {

@@ -1,10 +1,13 @@
 package dev.quorate.operation;
 
 import dev.quorate.command.Invocation;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Confirmation;
 import dev.quorate.guard.Risk;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.StepOutcome;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -46,9 +49,31 @@ record Agreement(Invocation line, OwnNames names, Function<PlanReport, Risk> ris
         return found;
     }
 
+    /**
+     * Takes {@code approved} in place of an answer. It is not compared if there is nothing to do, so that a script can run twice.
+     *
+     * @param plan with its hash, if it can run
+     * @throws OperatorException if it is another plan, or an obstacle prevents the operation
+     */
+    PlanReport by(PlanHash approved, PlanView plan) {
+        if (plan.report().settled() || plan.hash().equals(Optional.of(approved))) {
+            return plan.report();
+        }
+        line.preview(plan);
+        requireWay(plan.report());
+        throw OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                "this plan is not the approved one (" + approved.text() + "), so it was not run",
+                "review it, then approve its hash");
+    }
+
+    /** Whether there is something to do, and no obstacle prevents it. */
+    boolean canRun(PlanReport found) {
+        return found.open() && found.obstacles().outcomes().stream().noneMatch(stops);
+    }
+
     private void requireWay(PlanReport found) {
-        boolean stopped = found.obstacles().outcomes().stream().anyMatch(stops);
-        if (stopped || !found.open()) {
+        if (!canRun(found)) {
             found.requireClearAsShown();
         }
     }

@@ -24,6 +24,7 @@ import dev.quorate.remote.Host;
 import dev.quorate.remote.ReadOnlyHost;
 import dev.quorate.spec.NodeSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -81,9 +82,12 @@ public final class OperationRunner {
             throws Exception {
         String timestamp = tools.timestamp();
         if (line.dryRun()) {
-            PlanReport report = preview(cluster, operation, timestamp);
-            line.print(PlanView.of(report, cluster.spec(), false));
-            report.requireClearAsShown();
+            PlanView plan = PlanView.of(preview(cluster, operation, timestamp), cluster.spec(), false);
+            line.print(
+                    line.command().flags().contains(PlanHash.APPROVE)
+                            ? hashed(line, plan, cluster, operation, timestamp)
+                            : plan);
+            plan.report().requireClearAsShown();
             return;
         }
         PlanReport report = ClusterLock.during(
@@ -107,9 +111,8 @@ public final class OperationRunner {
                     cluster, operation, timestamp, new Dialogue(new PlanLog(line::note), PlanQuestions.NONE, gate));
         }
         try (PlanProgress progress = new PlanProgress(line::note, tools.working())) {
-            if (!line.assumeYes()) {
-                PlanReport agreed =
-                        Agreement.of(line, cluster, operation).on(() -> preview(cluster, operation, timestamp));
+            if (!line.assumeYes() || line.given(PlanHash.APPROVE)) {
+                PlanReport agreed = agreed(line, cluster, operation, timestamp);
                 if (agreed.settled()) {
                     operation.begin(cluster);
                     progress.nothingToDo(agreed);
@@ -121,7 +124,29 @@ public final class OperationRunner {
         }
     }
 
+    private PlanReport agreed(Invocation line, KnownCluster cluster, ClusterOperation operation, String timestamp) {
+        Agreement agreement = Agreement.of(line, cluster, operation);
+        Optional<PlanHash> approved = line.get(PlanHash.APPROVE);
+        if (approved.isEmpty()) {
+            return agreement.on(() -> preview(cluster, operation, timestamp));
+        }
+        PlanView plan = PlanView.of(preview(cluster, operation, timestamp), cluster.spec(), false);
+        return agreement.by(approved.get(), hashed(line, plan, cluster, operation, timestamp));
+    }
+
+    /** {@code plan} with its hash, unless it cannot run. */
+    private static PlanView hashed(
+            Invocation line, PlanView plan, KnownCluster cluster, ClusterOperation operation, String timestamp) {
+        return Agreement.of(line, cluster, operation).canRun(plan.report())
+                ? plan.with(PlanHash.of(cluster, plan.report(), operation.risk(plan.report()), timestamp))
+                : plan;
+    }
+
     private static void ask(Invocation line, String question) {
+        if (line.given(PlanHash.APPROVE)) {
+            line.note(question + ": continuing because of --approve");
+            return;
+        }
         if (line.assumeYes()) {
             line.note(question + ": continuing because of --yes");
         }

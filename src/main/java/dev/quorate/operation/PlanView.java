@@ -16,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -25,13 +26,22 @@ import java.util.stream.Collectors;
  *
  * @param names of the members, used to show the same change on several hosts as one
  * @param whole whether to show new files in full, and each host separately
+ * @param hash with which the plan can be approved
  */
-public record PlanView(PlanReport report, OwnNames names, boolean whole) implements View {
+public record PlanView(PlanReport report, OwnNames names, boolean whole, Optional<PlanHash> hash) implements View {
 
     private static final List<String> COLUMNS = List.of("step", "target", "state", "why");
 
     /** For longer new files, only the number of lines is shown. */
     private static final int MOST_LINES = 8;
+
+    PlanView(PlanReport report, OwnNames names, boolean whole) {
+        this(report, names, whole, Optional.empty());
+    }
+
+    PlanView with(PlanHash known) {
+        return new PlanView(report, names, whole, Optional.of(known));
+    }
 
     public static PlanView of(PlanReport report, ClusterSpec spec, boolean whole) {
         return new PlanView(report, whole ? OwnNames.NONE : OwnNames.of(spec), whole);
@@ -39,11 +49,11 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole) impleme
 
     @Override
     public Tree tree() {
-        return Tree.array(rows().stream().map(PlanView::tree).toList());
+        return Tree.array(rows().stream().map(this::tree).toList());
     }
 
-    private static Tree tree(PlanRow row) {
-        return Tree.fields()
+    private Tree tree(PlanRow row) {
+        Tree.Builder fields = Tree.fields()
                 .put("step", row.step())
                 .put("target", row.target())
                 .put("state", row.state().word())
@@ -52,8 +62,9 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole) impleme
                         "changes",
                         Tree.array(row.changes().stream()
                                 .map(change -> Tree.of(change.text()))
-                                .toList()))
-                .build();
+                                .toList()));
+        hash.ifPresent(known -> fields.put("plan_hash", known.text()));
+        return fields.build();
     }
 
     @Override
@@ -76,6 +87,7 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole) impleme
         }
         questions().forEach(out::words);
         warnings().forEach(warning -> out.words("warning: " + warning));
+        hash.ifPresent(known -> out.words("to run exactly this plan: --approve " + known.text()));
         out.words(summary());
     }
 

@@ -15,6 +15,7 @@ import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.operation.RollingChange;
 import dev.quorate.operation.RollingFlags;
 import dev.quorate.operation.SnapshotTaker;
@@ -86,7 +87,7 @@ public final class UpgradeCommands implements CommandGroup {
                 .changes(choice::target)
                 .arguments(VERSION, ClusterChoice.NAME)
                 .flags(ClusterChoice.FILE, RollingFlags.OUTAGE, RollingFlags.SOAK)
-                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
     }
 
     private void change(Invocation line, Direction direction) throws Exception {

@@ -32,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,8 +150,7 @@ class OperationRunnerTest {
 
         runner().run(line, cluster, new RaiseFlag(true));
 
-        assertThat(line.written()).contains("raise flag on etcd1, etcd2, etcd3", "3 to do");
-        assertThat(events).isEmpty();
+        assertThat(line.written()).contains("raise flag on etcd1, etcd2, etcd3", "3 to do"); assertThat(events).doesNotContain("begin");
         assertThat(flags()).isEmpty();
     }
 
@@ -245,6 +245,46 @@ class OperationRunnerTest {
         assertThat(flags()).containsExactly("etcd1", "etcd3");
     }
 
+    @Test
+    void runsAnApprovedPlanWithoutQuestionsAndHasNothingToDoTheSecondTime() throws Exception {
+        RaiseFlag operation = new RaiseFlag(true).askingBeforeTheLast();
+        String hash = hashOf(operation);
+
+        runner().run(line("--approve", hash), cluster, operation);
+        runner().run(line("--approve", hash), cluster, operation);
+
+        assertThat(events).containsSubsequence("done, 3 changes", "done, 0 changes");
+    }
+
+    @Test
+    void refusesAPlanThatDiffersFromTheApprovedOneEvenWithYes() throws Exception {
+        raiseFlagOn("etcd2");
+        FakeInvocation line = line("--approve", hashOf(new RaiseFlag(true))).assumingYes();
+        hosts.get("etcd2").files().delete(FLAG);
+
+        assertThatThrownBy(() -> runner().run(line, cluster, new RaiseFlag(true)))
+                .hasMessageContaining("not the approved one");
+
+        assertThat(line.written()).contains("raise flag on etcd1, etcd2, etcd3", hashOf(new RaiseFlag(true)));
+        assertThat(flags()).isEmpty();
+    }
+
+    @Test
+    void theSameStepsOnOtherHostsHaveAnotherHash() throws Exception {
+        String before = hashOf(new RaiseFlag(true));
+        ClusterDocument other = ClusterDocument.parse(
+                home.resolve("prod.yaml"), cluster.document().text().replace("10.0.0.", "10.0.1."));
+        cluster = new KnownCluster(other, other.spec(), cluster.home());
+
+        assertThat(hashOf(new RaiseFlag(true))).isNotEqualTo(before);
+    }
+
+    private String hashOf(ClusterOperation operation) throws Exception {
+        FakeInvocation dryRun = line().asDryRun();
+        runner().run(dryRun, cluster, operation);
+        return dryRun.written().replaceFirst("(?s).*--approve (\\w+).*", "$1");
+    }
+
     private void raiseFlagOn(String host) {
         hosts.get(host).withFile(FLAG, "up", FileAccess.PRIVATE);
     }
@@ -256,12 +296,18 @@ class OperationRunnerTest {
                 .toList();
     }
 
-    private static FakeInvocation line() {
+    private static FakeInvocation line(String... flags) {
         CommandSpec command = CommandSpec.named("cluster flag", "Raises flags")
                 .group("Cluster")
                 .effect(Effect.DISRUPTS)
+                .flags(PlanHash.APPROVE)
                 .runs(_ -> {});
-        return new FakeInvocation(Lines.bind(List.of(command), List.of("cluster", "flag")), OutputFormat.SIMPLE);
+        return new FakeInvocation(
+                Lines.bind(
+                        List.of(command),
+                        Stream.concat(Stream.of("cluster", "flag"), Stream.of(flags))
+                                .toList()),
+                OutputFormat.SIMPLE);
     }
 
     private OperationRunner runner() {

@@ -16,6 +16,7 @@ import dev.quorate.health.MemberState;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.operation.PlanOptions;
 import dev.quorate.operation.RandomToken;
 import dev.quorate.operation.RootCertificate;
@@ -119,7 +120,7 @@ final class RecoveryCommands implements CommandGroup {
     private CommandSpec.Builder command(String words, String summary) {
         return common(words, summary)
                 .effect(Effect.DESTROYS)
-                .flags(WITHOUT, HOST, BUMP, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+                .flags(WITHOUT, HOST, BUMP, SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
     }
 
     private CommandSpec.Builder common(String words, String summary) {
