@@ -66,6 +66,7 @@ final class ConsoleWiring {
     private final Lazy<Recording> recording = new Lazy<>(this::makeRecording);
     private final Lazy<History> history = new Lazy<>(this::makeHistory);
     private final CompletionWiring completion;
+    private final EveryCommands every;
 
     /**
      * @param questions asks the operator
@@ -82,6 +83,7 @@ final class ConsoleWiring {
         this.questions = questions;
         this.features = features;
         this.versions = versions;
+        this.every = new EveryCommands(binder, executor, shared.clock());
         this.completion = new CompletionWiring(shared, binder, features);
     }
 
@@ -91,6 +93,7 @@ final class ConsoleWiring {
         return Stream.concat(features.stream().flatMap(feature -> feature.commands().stream()), ownCommands().stream())
                 .flatMap(group -> group.commands().stream())
                 .map(sudo::given)
+                .map(every::live)
                 .toList();
     }
 
@@ -105,7 +108,7 @@ final class ConsoleWiring {
                 new CompletionCommands(shared.sessions(), shared.resolver(), binder, completion::inShells),
                 new ConditionCommands(conditions.get()),
                 new RecordingCommands(recording.get()),
-                new EveryCommands(binder, executor, shared.clock()),
+                every,
                 new ExplainCommands(binder, executor, shared),
                 new ScriptCommands(this::scriptReader, this::scriptRunner, shared.environment()));
     }

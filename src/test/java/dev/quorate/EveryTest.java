@@ -47,6 +47,7 @@ class EveryTest {
         "every 1s status, every cannot be repeated",
         "watch a, watch cannot be repeated",
         "top, top cannot be repeated",
+        "status --live, --live already repeats the line",
         "nonsense, 'unknown command \"nonsense\"'",
         "get a --nonsense, 'unknown flag --nonsense for get'"
     })

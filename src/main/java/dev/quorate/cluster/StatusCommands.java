@@ -2,6 +2,7 @@ package dev.quorate.cluster;
 
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CommandSpec;
+import dev.quorate.command.ConsoleFlags;
 import dev.quorate.command.Invocation;
 import java.util.List;
 
@@ -20,6 +21,7 @@ public final class StatusCommands implements CommandGroup {
                 .example("status")
                 .group("Health")
                 .answeredByMembers()
+                .flags(ConsoleFlags.LIVE)
                 .details("""
                     One row for each member: role, version, database size and space in use, lag behind the leader, \
                     latency, alarms and days until its certificate expires. The lines below the table count the \

@@ -2,10 +2,12 @@ package dev.quorate.watch;
 
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CommandSpec;
+import dev.quorate.command.ConsoleFlags;
 import dev.quorate.command.Invocation;
 import dev.quorate.etcd.Watches;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.job.JobScope;
 import dev.quorate.session.Connections;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +30,15 @@ public final class WatchCommands implements CommandGroup {
                 .group("Keys")
                 .answeredByMembers()
                 .notRepeatable()
+                .flags(ConsoleFlags.BACKGROUND)
+                .inScripts(ConsoleFlags::refuseBackground)
                 .runs(this::watch));
     }
 
     private void watch(Invocation line) throws InterruptedException {
+        if (!JobScope.isActive() && !line.dryRun()) {
+            ConsoleFlags.refuseBackground(line);
+        }
         Watches watches = connections.client().watches();
         if (WatchLine.interactive(line)) {
             try (var console = new WatchConsole(line, environment, watches)) {

@@ -51,6 +51,11 @@ public record SourceText(
         return input.map(text -> line.withInput(text, false, List.of())).orElse(line);
     }
 
+    /** The same, as if it ended with {@code &}. */
+    public SourceText inBackground() {
+        return new SourceText(words, text, input, inputReshaped, openInput, parts, true);
+    }
+
     /** The same, with other words. */
     public SourceText saying(List<Word> others) {
         return new SourceText(others, text, input, inputReshaped, openInput, parts, background);

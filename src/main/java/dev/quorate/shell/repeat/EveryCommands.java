@@ -3,6 +3,7 @@ package dev.quorate.shell.repeat;
 import dev.quorate.command.Argument;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CommandSpec;
+import dev.quorate.command.ConsoleFlags;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
@@ -26,6 +27,8 @@ public final class EveryCommands implements CommandGroup {
     private static final Flag<Optional<Integer>> COUNT = Flag.optional(
                     "count", ValueTypes.COUNT, "number of runs, printed one after another")
             .shortName('n');
+
+    private static final Duration LIVE_INTERVAL = Duration.ofSeconds(1);
 
     private final Supplier<Binder> binder;
     private final Supplier<LineExecutor> executor;
@@ -57,17 +60,45 @@ public final class EveryCommands implements CommandGroup {
                 .runs(this::repeat));
     }
 
+    /** {@code command}, which repeats itself if it declares {@code --live} and a line has it. A dry run runs once. */
+    public CommandSpec live(CommandSpec command) {
+        if (!command.flags().contains(ConsoleFlags.LIVE)) {
+            return command;
+        }
+        return command.handledBy(line -> {
+            if (line.get(ConsoleFlags.LIVE) && !line.dryRun()) {
+                repeatItself(line);
+            } else {
+                command.handler().run(line);
+            }
+        });
+    }
+
+    private void repeatItself(Invocation line) throws InterruptedException {
+        RepeatedLine repeated = new RepeatedLine(
+                LineInvocation.without(line, ConsoleFlags.LIVE),
+                line.command().words(),
+                executor.get(),
+                LineInvocation.streamsBeforeFilters(line));
+        show(line, repeated, LIVE_INTERVAL, Optional.empty());
+    }
+
     private void repeat(Invocation line) throws InterruptedException {
         RepeatedLine repeated = new RepeatedLine(
                 LineInvocation.filtered(line, RepeatedLine.bind(binder.get(), line.get(LINE))),
                 RepeatedLine.shown(binder.get(), line.get(LINE)),
                 executor.get(),
                 LineInvocation.streamsBeforeFilters(line));
-        Optional<LiveScreen> screen = line.get(COUNT).isEmpty() ? line.openScreen() : Optional.empty();
+        show(line, repeated, line.get(INTERVAL), line.get(COUNT));
+    }
+
+    private void show(Invocation line, RepeatedLine repeated, Duration interval, Optional<Integer> count)
+            throws InterruptedException {
+        Optional<LiveScreen> screen = count.isEmpty() ? line.openScreen() : Optional.empty();
         if (screen.isPresent()) {
-            new LiveRepetition(repeated, line.get(INTERVAL), clock).run(screen.get());
+            new LiveRepetition(repeated, interval, clock).run(screen.get());
         } else {
-            new PrintedRepetition(repeated, line.get(INTERVAL), clock).run(line.get(COUNT), line::note);
+            new PrintedRepetition(repeated, interval, clock).run(count, line::note);
         }
     }
 }

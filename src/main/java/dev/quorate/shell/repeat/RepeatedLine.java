@@ -1,6 +1,7 @@
 package dev.quorate.shell.repeat;
 
 import dev.quorate.audit.SecretRule;
+import dev.quorate.command.ConsoleFlags;
 import dev.quorate.command.Effect;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
@@ -41,6 +42,10 @@ record RepeatedLine(ParsedLine line, String text, LineExecutor executor, Streams
                     ExitCode.BAD_ARGUMENTS,
                     line.command().words() + " changes something, and every only repeats lines that read",
                     "type it without every");
+        }
+        if (line.get(ConsoleFlags.LIVE)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "--live already repeats the line", "leave out --live, or every");
         }
         if (!line.command().repeatable()) {
             throw OperatorException.of(

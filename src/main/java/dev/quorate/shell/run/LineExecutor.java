@@ -1,6 +1,5 @@
 package dev.quorate.shell.run;
 
-import dev.quorate.command.CommandSpec;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
@@ -44,13 +43,13 @@ public final class LineExecutor {
 
     /** Whether {@code line} is a complete and valid command. */
     public boolean understands(SourceText line) {
-        return command(line).isPresent();
+        return parsed(line).isPresent();
     }
 
-    /** The command that {@code line} runs; empty if the line is not valid. */
-    public Optional<CommandSpec> command(SourceText line) {
+    /** {@code line} bound to its command; empty if it is not valid. */
+    public Optional<ParsedLine> parsed(SourceText line) {
         try {
-            return Optional.of(binder.bind(line).command());
+            return Optional.of(binder.bind(line));
         } catch (BindException e) {
             return Optional.empty();
         }

@@ -27,7 +27,9 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -73,6 +75,14 @@ public final class LineInvocation implements Invocation, PositionalWords {
     /** {@code inner} with the filters of {@code line}, for a command that only repeats another line. */
     public static ParsedLine filtered(Invocation line, ParsedLine inner) {
         return line instanceof LineInvocation bound ? inner.filteredBy(bound.line.pipeline()) : inner;
+    }
+
+    /** {@code line} with its filters but without {@code flag} and its redirection, for a command that repeats itself. */
+    public static ParsedLine without(Invocation line, Flag<?> flag) {
+        ParsedLine parsed = ((LineInvocation) line).line;
+        Map<Flag<?>, Object> flags = new LinkedHashMap<>(parsed.flags());
+        flags.remove(flag);
+        return filtered(line, parsed.with(flags, parsed.arguments(), parsed.settings()));
     }
 
     /** The streams of {@code line}, for a command that has passed on its filters. */

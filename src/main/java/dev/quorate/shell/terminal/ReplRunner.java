@@ -1,6 +1,7 @@
 package dev.quorate.shell.terminal;
 
 import dev.quorate.command.CommandSpec;
+import dev.quorate.command.ConsoleFlags;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.output.Folding;
@@ -12,6 +13,7 @@ import dev.quorate.shell.jobs.JobCommands;
 import dev.quorate.shell.jobs.Jobs;
 import dev.quorate.shell.line.Lexed;
 import dev.quorate.shell.line.Lexer;
+import dev.quorate.shell.line.ParsedLine;
 import dev.quorate.shell.line.SourceText;
 import dev.quorate.shell.run.InteractiveConsole;
 import dev.quorate.shell.run.LineExecutor;
@@ -247,8 +249,13 @@ public final class ReplRunner implements InteractiveConsole {
         }
 
         /** An invalid line is reported at once, even if it was meant as a job. */
-        private Outcome execute(SourceText line, Streams streams) {
-            Optional<CommandSpec> command = executor.command(line);
+        private Outcome execute(SourceText typed, Streams streams) {
+            Optional<ParsedLine> parsed = executor.parsed(typed);
+            SourceText line =
+                    parsed.filter(bound -> bound.get(ConsoleFlags.BACKGROUND)).isPresent()
+                            ? typed.inBackground()
+                            : typed;
+            Optional<CommandSpec> command = parsed.map(ParsedLine::command);
             Supplier<Outcome> run = line.background() && command.isPresent()
                     ? () -> startJob(line, streams)
                     : () -> executor.execute(line, streams);
