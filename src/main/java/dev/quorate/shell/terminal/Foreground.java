@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Foreground {
 
     private static final Duration PATIENCE = Duration.ofMillis(1500);
+    private static final Duration NOTICE_INTERVAL = Duration.ofMillis(300);
 
     private final Terminal terminal;
     private final String text;
@@ -100,7 +101,7 @@ final class Foreground {
     /** Waits for the next event, and shows the elapsed time meanwhile. */
     private Event next() throws InterruptedException {
         while (true) {
-            Event event = events.poll(1, TimeUnit.SECONDS);
+            Event event = events.poll(NOTICE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             if (event != null) {
                 streams.waiting().end();
                 return event;

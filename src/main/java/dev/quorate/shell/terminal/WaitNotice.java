@@ -1,5 +1,6 @@
 package dev.quorate.shell.terminal;
 
+import dev.quorate.time.DurationText;
 import java.time.Duration;
 import org.jline.terminal.Terminal;
 
@@ -18,7 +19,7 @@ final class WaitNotice {
     synchronized void show(Duration elapsed) {
         if (!ended) {
             shown = true;
-            TerminalText.status(terminal, "(" + elapsed.toSeconds() + " s, Ctrl-C cancels) ");
+            TerminalText.status(terminal, "(" + DurationText.seconds(elapsed) + ", Ctrl-C cancels) ");
         }
     }
 
