@@ -34,6 +34,11 @@ public record QuorateHome(Path directory) {
         return directory.resolve("current");
     }
 
+    /** Has a file for each job or long change that a console has not finished. */
+    public Path running() {
+        return directory.resolve("running");
+    }
+
     public Path audit() {
         return directory.resolve("audit.jsonl");
     }

@@ -2,11 +2,13 @@ package dev.quorate.shell.terminal;
 
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.ConsoleFlags;
+import dev.quorate.command.Effect;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.output.Folding;
 import dev.quorate.session.OwnCertificate;
 import dev.quorate.session.Protection;
+import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Session;
 import dev.quorate.shell.history.History;
 import dev.quorate.shell.jobs.JobCommands;
@@ -74,6 +76,8 @@ public final class ReplRunner implements InteractiveConsole {
         private final PasteGuard pastes;
         private final Fence fence = assistance.fence();
         private final Jobs jobs = surroundings.jobs();
+        private final UnfinishedLines unfinished =
+                new UnfinishedLines(QuorateHome.of(surroundings.environment()).running(), fence);
         private final OwnCertificate certificate = new OwnCertificate();
         private volatile Optional<LineStreams> running = Optional.empty();
         private int failures;
@@ -99,6 +103,7 @@ public final class ReplRunner implements InteractiveConsole {
             if (history.entries().isEmpty()) {
                 Greeting.of(surroundings.sessions().standing()).forEach(line -> TerminalText.line(terminal, line));
             }
+            unfinished.takeReport().forEach(line -> TerminalText.line(terminal, line));
             jobs.onNotice(watch::refresh);
             watch.start();
             countdown.start();
@@ -108,15 +113,20 @@ public final class ReplRunner implements InteractiveConsole {
                 while (true) {
                     Outcome outcome = read().map(this::runTyped).orElse(new Outcome(ExitCode.OK.status(), true));
                     if (outcome.leave() && new LeaveGuard(terminal, questions, jobs).allows()) {
-                        jobs.stopAll().forEach(line -> TerminalText.line(terminal, line));
+                        stopJobs().forEach(line -> TerminalText.line(terminal, line));
                         return outcome.status();
                     }
                     watch.refresh();
                     Memory.giveBack();
                 }
             } finally {
-                jobs.stopAll();
+                stopJobs();
             }
+        }
+
+        private List<String> stopJobs() {
+            unfinished.leave();
+            return jobs.stopAll();
         }
 
         /** Shows the health first, because reading a certificate takes a while the first time. */
@@ -241,11 +251,28 @@ public final class ReplRunner implements InteractiveConsole {
             LineStreams lineStreams = new LineStreams(terminal, look, surroundings.environment());
             Streams streams = lineStreams.streams(questions, surroundings.questions(), look);
             running = Optional.of(lineStreams);
+            Runnable ended = isLongChange(line) ? remember(line) : () -> {};
             Outcome outcome =
                     new Foreground(terminal, history.safe(line.text()), lineStreams).run(() -> execute(line, streams));
             running = Optional.empty();
+            // Only a signal that ends the console interrupts this thread.
+            if (!Thread.currentThread().isInterrupted()) {
+                ended.run();
+            }
             passwords.ended(outcome);
             return outcome;
+        }
+
+        private boolean isLongChange(SourceText line) {
+            return !line.background()
+                    && executor.parsed(line)
+                            .map(ParsedLine::command)
+                            .filter(command -> command.longRunning() && command.effect() != Effect.READS)
+                            .isPresent();
+        }
+
+        private Runnable remember(SourceText line) {
+            return unfinished.begin(surroundings.sessions().standing().shownName(), history.safe(line.text()));
         }
 
         /** An invalid line is reported at once, even if it was meant as a job. */
@@ -265,7 +292,12 @@ public final class ReplRunner implements InteractiveConsole {
         }
 
         private Outcome startJob(SourceText line, Streams streams) {
-            int number = jobs.start(history.safe(line.text()), streams.surface(), own -> executor.execute(line, own));
+            Runnable ended = remember(line);
+            int number = jobs.start(history.safe(line.text()), streams.surface(), own -> {
+                Outcome outcome = executor.execute(line, own);
+                ended.run();
+                return outcome;
+            });
             streams.error().line("[%d] started; fg %d shows it, stop %d ends it".formatted(number, number, number));
             return new Outcome(ExitCode.OK.status(), false);
         }

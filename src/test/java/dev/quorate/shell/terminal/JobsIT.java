@@ -122,4 +122,23 @@ class JobsIT extends SharedConsole {
 
         console.enter("fg").await("a job cannot read standard input");
     }
+
+    @Test
+    void theNextConsoleNamesTheJobsOfOneThatWasKilled() throws Exception {
+        start("wait");
+        try (TerminalDriver killed = console(home).start()) {
+            killed.awaitCursorLine(PROMPT);
+            killed.enter("echo finished &").await("] done");
+            killed.enter("hang &").await("[2] started");
+            killed.enter("!kill -9 $PPID").awaitExit();
+        }
+
+        try (TerminalDriver next = console(home).start()) {
+            assertThat(next.awaitCursorLine(PROMPT).text())
+                    .contains("An earlier console ended", "127.0.0.9:2379: hang")
+                    .doesNotContain("echo", "wait");
+        }
+        assertThat(home.resolve("running").toFile().list()).hasSize(1);
+        stop();
+    }
 }
