@@ -27,9 +27,7 @@ record CommandAnswer<T>(String host, Optional<T> value, Optional<Failure> failur
     /** Does the same work on every host, {@code width} hosts at a time. A failure on one host does not stop the others. */
     static <T> List<CommandAnswer<T>> ofAll(List<SshSettings> hosts, int width, Work<T> work)
             throws InterruptedException {
-        if (width < 1) {
-            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "no work with a width of " + width, "give 1 or more");
-        }
+
         return new ParallelWork(width).all(hosts, host -> of(host, work));
     }
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,21 +35,20 @@ final class Exec {
         this.line = line;
     }
 
-    void run(HostCommandLine command, List<SshSettings> hosts, int width) throws InterruptedException {
+    void run(HostCommandLine command, List<SshSettings> hosts) throws InterruptedException {
         if (!command.onlyLooks() && !confirmed(command, hosts)) {
             return;
         }
         if (hosts.size() == 1 && line.format() == OutputFormat.SIMPLE) {
             stream(command, connections.apply(hosts.getFirst()));
         } else {
-            runOnAll(command, hosts, width);
+            runOnAll(command, hosts);
         }
     }
 
     /** A dry run can only show the command and the hosts, since the effect of the command is unknown. */
     private boolean confirmed(HostCommandLine command, List<SshSettings> hosts) {
-        String names = hosts.stream().map(SshSettings::name).collect(Collectors.joining(", "));
-        String consequence = "'%s' will run on %s".formatted(command, names);
+        String consequence = "'%s' will run on %s".formatted(command, names(hosts));
         if (line.dryRun()) {
             line.note(consequence);
             return false;
@@ -84,14 +84,41 @@ final class Exec {
         }
     }
 
-    private void runOnAll(HostCommandLine command, List<SshSettings> hosts, int width) throws InterruptedException {
-        List<CommandAnswer<CommandResult>> answers = CommandAnswer.ofAll(
-                hosts, width, host -> connections.apply(host).run(command.command()));
+    private void runOnAll(HostCommandLine command, List<SshSettings> hosts) throws InterruptedException {
+        boolean rolling = line.get(HostFlags.ROLLING);
+        int width = rolling && !line.given(HostFlags.WIDTH) ? 1 : line.get(HostFlags.WIDTH);
+        CommandAnswer.Work<CommandResult> work = host -> connections.apply(host).run(command.command());
+        List<CommandAnswer<CommandResult>> answers =
+                rolling ? untilFailure(hosts, width, work) : CommandAnswer.ofAll(hosts, width, work);
         List<CommandResult> results = CommandAnswer.values(answers);
-        line.print(new ExecView(results));
+        line.print(new ExecView(results, line.get(HostFlags.DIFF)));
         results.forEach(this::noteErrors);
+        if (answers.size() < hosts.size()) {
+            line.note("not run on " + names(hosts.subList(answers.size(), hosts.size())));
+        }
         CommandAnswer.requireAll(
                 answers.stream().map(answer -> judged(command, answer)).toList(), line::note);
+    }
+
+    /** Works on {@code width} hosts, and on the next ones only if all of them have succeeded. */
+    private List<CommandAnswer<CommandResult>> untilFailure(
+            List<SshSettings> hosts, int width, CommandAnswer.Work<CommandResult> work) throws InterruptedException {
+        List<CommandAnswer<CommandResult>> answers = new ArrayList<>();
+        while (answers.size() < hosts.size() && answers.stream().allMatch(Exec::succeeded)) {
+            List<SshSettings> batch =
+                    hosts.stream().skip(answers.size()).limit(width).toList();
+            line.note("running on " + names(batch));
+            answers.addAll(CommandAnswer.ofAll(batch, width, work));
+        }
+        return answers;
+    }
+
+    private static boolean succeeded(CommandAnswer<CommandResult> answer) {
+        return answer.value().filter(CommandResult::succeeded).isPresent();
+    }
+
+    private static String names(List<SshSettings> hosts) {
+        return hosts.stream().map(SshSettings::name).collect(Collectors.joining(", "));
     }
 
     private void noteErrors(CommandResult result) {

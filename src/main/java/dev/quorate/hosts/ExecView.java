@@ -5,14 +5,24 @@ import dev.quorate.output.LineSink;
 import dev.quorate.output.Table;
 import dev.quorate.output.Tree;
 import dev.quorate.output.View;
+import dev.quorate.provision.node.TextDifference;
 import dev.quorate.remote.CommandResult;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The output of a command on each host; hosts with equal output are grouped. */
-record ExecView(List<CommandResult> results) implements View {
+/**
+ * The output of a command on each host; hosts with equal output are grouped.
+ *
+ * @param differences whether the lines show only how each group differs from the largest
+ */
+record ExecView(List<CommandResult> results, boolean differences) implements View {
+
+    /** A comparison needs memory for each pair of lines. */
+    private static final int MOST_COMPARED_LINES = 3000;
 
     /** What hosts are grouped by. */
     private record Written(String output, int status) {}
@@ -43,13 +53,43 @@ record ExecView(List<CommandResult> results) implements View {
 
     @Override
     public void lines(LineSink out) {
-        groups().forEach((written, hosts) -> {
-            out.line("=== " + String.join(",", hosts)
-                    + (written.status() == 0 ? "" : " (status " + written.status() + ")"));
+        Map<Written, List<String>> groups = groups();
+        if (differences && !groups.isEmpty()) {
+            differences(groups, out);
+            return;
+        }
+        groups.forEach((written, hosts) -> {
+            out.line(heading(written, hosts));
             if (!written.output().isEmpty()) {
                 out.line(written.output().stripTrailing());
             }
         });
+    }
+
+    private static void differences(Map<Written, List<String>> groups, LineSink out) {
+        var largest = Collections.max(
+                groups.entrySet(),
+                Comparator.comparingInt(group -> group.getValue().size()));
+        Written usual = largest.getKey();
+        out.line(heading(usual, largest.getValue()) + (groups.size() == 1 ? ": no differences" : ": reference"));
+        groups.forEach((written, hosts) -> {
+            if (!written.equals(usual)) {
+                out.line(heading(written, hosts));
+                difference(usual.output(), written.output(), out);
+            }
+        });
+    }
+
+    private static void difference(String usual, String other, LineSink out) {
+        if (Math.max(usual.lines().count(), other.lines().count()) > MOST_COMPARED_LINES) {
+            out.line("(more than " + MOST_COMPARED_LINES + " lines are not compared; leave out --diff)");
+            return;
+        }
+        TextDifference.of(usual, other).forEach(change -> out.change(change.text()));
+    }
+
+    private static String heading(Written written, List<String> hosts) {
+        return "=== " + String.join(",", hosts) + (written.status() == 0 ? "" : " (status " + written.status() + ")");
     }
 
     private Map<Written, List<String>> groups() {

@@ -37,7 +37,7 @@ final class HostChoice {
     /** The hosts in the order named, each once. */
     List<SshSettings> of(Values line) {
         Optional<ClusterSpec> cluster = clusterFile(line).map(ClusterFile::load);
-        List<String> words = line.get(HostFlags.HOSTS);
+        List<String> words = HostFlags.named(line);
         if (words.isEmpty()) {
             words = cluster.orElseThrow(this::notClear).members().stream()
                     .map(NodeSpec::name)

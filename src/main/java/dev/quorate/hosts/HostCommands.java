@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The {@code host} commands. */
 public final class HostCommands implements CommandGroup {
@@ -78,8 +79,9 @@ public final class HostCommands implements CommandGroup {
                 declare("exec", "Runs a command on several hosts at once", Effect.WRITES, HostHelp.EXEC)
                         .arguments(COMMAND)
                         .reparses(line -> line.get(COMMAND).size() == 1)
-                        .flags(HostFlags.with(HostFlags.SUDO, SudoFlags.FILE, SudoFlags.ENVIRONMENT))
+                        .flags(execFlags())
                         .runs(this::exec),
+                on(),
                 declare("logs", "Shows the journals of several hosts, merged by time", Effect.READS, HostHelp.LOGS)
                         .flags(HostFlags.with(
                                 UNIT,
@@ -107,6 +109,24 @@ public final class HostCommands implements CommandGroup {
                         .runs(this::copyKey));
     }
 
+    private CommandSpec on() {
+        return CommandSpec.named("on", "Runs a command on all hosts, or on those named")
+                .group("Hosts")
+                .effect(Effect.WRITES)
+                .changes(choice::target)
+                .details(HostHelp.ON)
+                .arguments(HostFlags.TARGETS, COMMAND)
+                .reparses(line -> line.get(COMMAND).size() == 1)
+                .flags(Stream.of(execFlags())
+                        .filter(flag -> !flag.equals(HostFlags.HOSTS))
+                        .toArray(Flag<?>[]::new))
+                .runs(this::exec);
+    }
+
+    private static Flag<?>[] execFlags() {
+        return HostFlags.with(HostFlags.DIFF, HostFlags.ROLLING, HostFlags.SUDO, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+    }
+
     private CommandSpec.Builder declare(String word, String summary, Effect effect, String details) {
         return CommandSpec.named("host " + word, summary)
                 .group("Hosts")
@@ -126,7 +146,7 @@ public final class HostCommands implements CommandGroup {
 
     private void exec(Invocation line) throws InterruptedException {
         HostCommandLine command = new HostCommandLine(line.get(COMMAND));
-        new Exec(audited(line), line).run(command, withSudo(line), line.get(HostFlags.WIDTH));
+        new Exec(audited(line), line).run(command, withSudo(line));
     }
 
     private void logs(Invocation line) throws InterruptedException {

@@ -1,9 +1,12 @@
 package dev.quorate.hosts;
 
+import dev.quorate.command.Argument;
+import dev.quorate.command.BadValueException;
 import dev.quorate.command.CompletionKind;
 import dev.quorate.command.Flag;
 import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
+import dev.quorate.command.Values;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +15,12 @@ import java.util.Optional;
 final class HostFlags {
 
     private static final ValueType<Path> PATH = ValueType.of("file", Path::of).completing(CompletionKind.FILE);
+
+    /** Takes the place of {@link #HOSTS} in {@code on}. */
+    static final Argument<List<String>> TARGETS = Argument.required(
+            "hosts",
+            ValueType.of("hosts", HostFlags::targets).completing(CompletionKind.HOST),
+            "all, or members and hosts separated by commas");
 
     static final Flag<List<String>> HOSTS = Flag.list(
             "hosts",
@@ -30,7 +39,11 @@ final class HostFlags {
             Flag.bool("accept-new", "accepts and remembers unknown host keys, but never changed ones");
     static final Flag<Boolean> SUDO = Flag.bool("sudo", "runs as root, with sudo if needed");
     static final Flag<Integer> WIDTH =
-            Flag.value("width", ValueTypes.INT32, 16, "number of hosts to work on at the same time");
+            Flag.value("width", ValueTypes.COUNT, 16, "number of hosts to work on at the same time");
+
+    static final Flag<Boolean> ROLLING =
+            Flag.bool("rolling", "one host after another, or --width at a time; stops at the first failure");
+    static final Flag<Boolean> DIFF = Flag.bool("diff", "shows only how hosts differ from the most common output");
 
     private static final List<Flag<?>> REACH =
             List.of(HOSTS, FILE, SSH_USER, IDENTITY, JUMP, KNOWN_HOSTS, ACCEPT_NEW, WIDTH);
@@ -42,5 +55,18 @@ final class HostFlags {
         List<Flag<?>> flags = new java.util.ArrayList<>(List.of(own));
         flags.addAll(REACH);
         return flags.toArray(Flag<?>[]::new);
+    }
+
+    /** The hosts that {@code line} names; none for all members. */
+    static List<String> named(Values line) {
+        return line.command().arguments().contains(TARGETS) ? line.get(TARGETS) : line.get(HOSTS);
+    }
+
+    private static List<String> targets(String word) throws BadValueException {
+        List<String> names = List.of(word.split(",", -1));
+        if (names.contains("")) {
+            throw new BadValueException("a host has no name");
+        }
+        return word.equals("all") ? List.of() : names;
     }
 }

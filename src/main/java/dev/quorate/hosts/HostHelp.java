@@ -25,6 +25,15 @@ final class HostHelp {
           host exec --sudo 'systemctl restart systemd-timesyncd' --yes\
         """;
 
+    static final String ON = """
+        Short for host exec --hosts. Quote a command that has flags of its own, or put -- before it.
+
+        Examples:
+          on all uptime
+          on all --diff cat /etc/hosts
+          on etcd1,etcd2 --rolling 'df -h /'\
+        """;
+
     static final String LOGS = """
         Times are those of the hosts, in UTC. Users that may not read the journal need --sudo. With -f, a lost \
         host is retried until it answers and continues after its last entry.

@@ -150,7 +150,8 @@ class OperationRunnerTest {
 
         runner().run(line, cluster, new RaiseFlag(true));
 
-        assertThat(line.written()).contains("raise flag on etcd1, etcd2, etcd3", "3 to do"); assertThat(events).doesNotContain("begin");
+        assertThat(line.written()).contains("raise flag on etcd1, etcd2, etcd3", "3 to do");
+        assertThat(events).doesNotContain("begin");
         assertThat(flags()).isEmpty();
     }
 
