@@ -1,6 +1,7 @@
 package dev.quorate.job;
 
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ public final class JobScope {
 
     private final Clock real;
     private final Clock working;
+    private final Instant start;
     private final Map<JobLocal<?>, Object> values = new ConcurrentHashMap<>();
     private final Queue<Runnable> releases = new ConcurrentLinkedQueue<>();
     private final Queue<ProgressMeter> meters = new ConcurrentLinkedQueue<>();
@@ -29,10 +31,16 @@ public final class JobScope {
     public JobScope(Clock real, Clock working) {
         this.real = real;
         this.working = working;
+        this.start = real.instant();
     }
 
     static Optional<JobScope> current() {
         return Optional.ofNullable(CURRENT.get());
+    }
+
+    /** When the job of the calling thread was started; empty outside of jobs. */
+    public static Optional<Instant> start() {
+        return current().map(job -> job.start);
     }
 
     /** Whether the calling thread belongs to a job. */

@@ -12,7 +12,7 @@ public record KvFeature(SharedServices shared) implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
-        UndoJournal journal = new UndoJournal(shared.home(), shared.sessions());
+        UndoJournal journal = new UndoJournal(shared.home(), shared.sessions(), shared.clock());
         return List.of(
                 new KvCommands(shared.connections(), shared.sessions(), shared.sizes(), journal),
                 new EditCommands(new KeyEdit(shared.connections(), journal, EditorProgram.in(shared.environment()))),

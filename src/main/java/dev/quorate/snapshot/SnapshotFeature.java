@@ -23,7 +23,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
     @Override
     public List<CommandGroup> commands() {
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
-        UndoJournal journal = new UndoJournal(shared.home(), shared.sessions());
+        UndoJournal journal = new UndoJournal(shared.home(), shared.sessions(), shared.clock());
         return List.of(
                 new SnapshotCommands(
                         saving(),

@@ -12,16 +12,23 @@ import dev.quorate.etcd.TxnResponse;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.files.PrivateFiles;
+import dev.quorate.job.JobScope;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Sessions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Clock;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Records which revisions the operator's own commands wrote, and in which key ranges. There is one file for each cluster,
@@ -37,7 +44,11 @@ public final class UndoJournal {
     private final QuorateHome home;
     private final Sessions sessions;
 
-    public UndoJournal(QuorateHome home, Sessions sessions) {
+    private final Clock clock;
+
+    /** @param clock the real time, as jobs have it */
+    public UndoJournal(QuorateHome home, Sessions sessions, Clock clock) {
+        this.clock = clock;
         this.home = home;
         this.sessions = sessions;
     }
@@ -59,11 +70,7 @@ public final class UndoJournal {
                     hex(range.end()));
         }
 
-        private static Write parse(String line) {
-            String[] words = line.split(" ", -1);
-            if (words.length != 5) {
-                throw new IllegalArgumentException("five words expected");
-            }
+        private static Write parse(String[] words) {
             return new Write(
                     Long.parseUnsignedLong(words[0], 16),
                     Long.parseLong(words[1]),
@@ -77,6 +84,28 @@ public final class UndoJournal {
 
         private static Bytes bytes(String hex) {
             return Bytes.wrap(HexFormat.of().parseHex(hex));
+        }
+    }
+
+    /**
+     * A line of the journal.
+     *
+     * @param typed when the write was made or, for a job, when the job was started; in milliseconds since 1970
+     */
+    private record Row(Write write, long typed, boolean job) {
+
+        String text() {
+            return write.text() + " " + typed + (job ? " job" : " line");
+        }
+
+        /** Earlier releases wrote only the five words of the write. */
+        static Row parse(String line) {
+            String[] words = line.split(" ", -1);
+            return switch (words.length) {
+                case 5 -> new Row(Write.parse(words), 0, false);
+                case 7 -> new Row(Write.parse(words), Long.parseLong(words[5]), words[6].equals("job"));
+                default -> throw new IllegalArgumentException("five or seven words expected");
+            };
         }
     }
 
@@ -135,7 +164,8 @@ public final class UndoJournal {
             if (begins && Files.exists(file) && Files.size(file) > LARGEST_FILE) {
                 Files.move(file, file.resolveSibling(FILE + ".old"), StandardCopyOption.REPLACE_EXISTING);
             }
-            PrivateFiles.append(file, write.text() + "\n");
+            long typed = JobScope.start().orElseGet(clock::instant).toEpochMilli();
+            PrivateFiles.append(file, new Row(write, typed, JobScope.isActive()).text() + "\n");
         } catch (IOException e) {
             return;
         }
@@ -161,9 +191,9 @@ public final class UndoJournal {
         }
     }
 
-    private static Write parsed(String line, Path file) {
+    private static Row parsed(String line, Path file) {
         try {
-            return Write.parse(line);
+            return Row.parse(line);
         } catch (IllegalArgumentException e) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -174,23 +204,45 @@ public final class UndoJournal {
 
     /**
      * The writes of the last command that wrote to {@code cluster}, in order; empty if none is known. Writes of jobs and other
-     * consoles may lie between them.
+     * consoles may lie between them. A job counts from when it was started, however late it writes, and itself gets its own writes.
      */
     public List<Write> last(long cluster) {
         Path file = file(cluster);
-        Deque<Write> last = new ArrayDeque<>();
-        for (String line : lines(file).reversed()) {
-            Write write = parsed(line, file);
-            boolean same = last.isEmpty() || last.getFirst().entry() == write.entry();
-            if (write.cluster() == cluster
-                    && !same
-                    && last.getFirst().revision() == last.getFirst().entry()) {
+        List<String> lines = lines(file).reversed();
+        Supplier<Stream<Row>> newestFirst = () -> lines.stream()
+                .map(line -> parsed(line, file))
+                .filter(row -> row.write().cluster() == cluster);
+        return JobScope.start()
+                .flatMap(start -> newestFirst
+                        .get()
+                        .filter(row -> row.job() && row.typed() == start.toEpochMilli())
+                        .findFirst())
+                .or(() -> typedLast(newestFirst.get().iterator()))
+                .map(row -> writesOf(
+                        row.write().entry(), newestFirst.get().map(Row::write).iterator()))
+                .orElse(List.of());
+    }
+
+    /** Times are compared only with those of jobs, so that a clock that is set back does not reorder other lines. */
+    private static Optional<Row> typedLast(Iterator<Row> newestFirst) {
+        List<Row> candidates = new ArrayList<>();
+        while (newestFirst.hasNext()
+                && (candidates.isEmpty() || candidates.getLast().job())) {
+            candidates.add(newestFirst.next());
+        }
+        return candidates.stream().reduce((newer, older) -> older.typed() > newer.typed() ? older : newer);
+    }
+
+    private static List<Write> writesOf(long entry, Iterator<Write> newestFirst) {
+        Deque<Write> writes = new ArrayDeque<>();
+        while (newestFirst.hasNext()) {
+            Write write = newestFirst.next();
+            if (write.entry() == entry) {
+                writes.addFirst(write);
+            } else if (!writes.isEmpty() && writes.getFirst().revision() == entry) {
                 break;
             }
-            if (write.cluster() == cluster && same) {
-                last.addFirst(write);
-            }
         }
-        return List.copyOf(last);
+        return List.copyOf(writes);
     }
 }

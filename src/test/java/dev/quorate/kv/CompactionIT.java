@@ -25,6 +25,7 @@ import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.undo.UndoJournal;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -47,8 +48,11 @@ class CompactionIT {
             SizeLog sizes = new SizeLog(new QuorateHome(home), clock);
             try (Connections connections = new Connections(sessions, new JetcdClients())) {
                 EtcdClient client = connections.client();
-                KvCommands commands =
-                        new KvCommands(connections, sessions, sizes, new UndoJournal(new QuorateHome(home), sessions));
+                KvCommands commands = new KvCommands(
+                        connections,
+                        sessions,
+                        sizes,
+                        new UndoJournal(new QuorateHome(home), sessions, Clock.systemUTC()));
                 long first = put(client, 20);
 
                 assertThat(run(commands, "compaction", "--keep", "5").written())

@@ -238,7 +238,8 @@ class DeletionGuardIT {
     }
 
     private KvCommands commands() {
-        return new KvCommands(connections, sessions, SIZES, new UndoJournal(new QuorateHome(home), sessions));
+        return new KvCommands(
+                connections, sessions, SIZES, new UndoJournal(new QuorateHome(home), sessions, Clock.systemUTC()));
     }
 
     private FakeInvocation delete(String... words) {

@@ -11,13 +11,17 @@ import dev.quorate.etcd.PutResponse;
 import dev.quorate.etcd.ResponseHeader;
 import dev.quorate.etcd.TxnRequest;
 import dev.quorate.etcd.TxnResponse;
+import dev.quorate.job.JobScope;
 import dev.quorate.session.ContextStore;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
+import dev.quorate.testing.MovableClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,11 +37,13 @@ class UndoJournalTest {
     @TempDir
     Path directory;
 
+    private final MovableClock clock = new MovableClock(Instant.EPOCH);
+
     @Test
     void keepsTheWritesOfOneTransactionInOneFile() throws IOException {
         QuorateHome home = new QuorateHome(directory);
         Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(home)).forOneLine());
-        UndoJournal journal = new UndoJournal(home, sessions);
+        UndoJournal journal = new UndoJournal(home, sessions, clock);
         Path file =
                 directory.resolve("journal").resolve(Long.toHexString(CLUSTER)).resolve("undo");
         Files.createDirectories(file.getParent());
@@ -61,8 +67,8 @@ class UndoJournalTest {
     @Test
     void findsAllWritesOfACommandThoughAnotherWroteBetweenThem() {
         QuorateHome home = new QuorateHome(directory);
-        UndoJournal journal =
-                new UndoJournal(home, new Sessions(new SessionResolver(Map.of(), new ContextStore(home)).forOneLine()));
+        UndoJournal journal = new UndoJournal(
+                home, new Sessions(new SessionResolver(Map.of(), new ContextStore(home)).forOneLine()), clock);
         UndoJournal.Entry job = journal.begin();
 
         put(journal, 6, "before");
@@ -73,6 +79,39 @@ class UndoJournalTest {
         assertThat(journal.last(CLUSTER))
                 .extracting(UndoJournal.Write::revision)
                 .containsExactly(7L, 9L);
+    }
+
+    @Test
+    void theLastLineIsTheOneTypedLastThoughAJobWroteLater() {
+        QuorateHome home = new QuorateHome(directory);
+        UndoJournal journal = new UndoJournal(
+                home, new Sessions(new SessionResolver(Map.of(), new ContextStore(home)).forOneLine()), clock);
+        JobScope earlier = new JobScope(clock, clock);
+        clock.advance(Duration.ofSeconds(1));
+
+        put(journal, 6, "typed");
+        List<UndoJournal.Write> inJob = putIn(earlier, journal, 7);
+
+        assertThat(journal.last(CLUSTER))
+                .extracting(UndoJournal.Write::revision)
+                .containsExactly(6L);
+        assertThat(inJob).extracting(UndoJournal.Write::revision).containsExactly(7L);
+
+        clock.advance(Duration.ofSeconds(1));
+        putIn(new JobScope(clock, clock), journal, 8);
+        putIn(earlier, journal, 9);
+
+        assertThat(journal.last(CLUSTER))
+                .extracting(UndoJournal.Write::revision)
+                .containsExactly(8L);
+    }
+
+    /** Returns the last writes as the job sees them. */
+    private static List<UndoJournal.Write> putIn(JobScope job, UndoJournal journal, long revision) {
+        return job.run(() -> {
+            put(journal, revision, "job");
+            return journal.last(CLUSTER);
+        });
     }
 
     /** Records a transaction that wrote {@code keys}. */
