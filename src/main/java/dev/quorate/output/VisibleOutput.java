@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -19,13 +18,11 @@ public final class VisibleOutput extends OutputStream {
     /** The size of one write. After an interruption, no more than this still reaches the terminal. */
     private static final int PIECE_BYTES = 4096;
 
-    private static final String GREEN = "\u001b[32m";
-    private static final String RED = "\u001b[31m";
     private static final String PLAIN = "\u001b[0m";
 
     private final OutputStream out;
     private final BooleanSupplier interrupted;
-    private final boolean colours;
+    private final Palette colours;
     private final Optional<Pager> pager;
     private byte[] begun = {};
 
@@ -37,18 +34,18 @@ public final class VisibleOutput extends OutputStream {
 
     /** Without colours. */
     public VisibleOutput(OutputStream out, BooleanSupplier interrupted) {
-        this(out, interrupted, false);
+        this(out, interrupted, Palette.NONE);
     }
 
     /**
      * @param interrupted whether the line was interrupted; checked before each write
-     * @param colours whether the terminal supports colours and its owner wants them
+     * @param colours for added and removed lines
      */
-    public VisibleOutput(OutputStream out, BooleanSupplier interrupted, boolean colours) {
+    public VisibleOutput(OutputStream out, BooleanSupplier interrupted, Palette colours) {
         this(out, interrupted, colours, Optional.empty());
     }
 
-    private VisibleOutput(OutputStream out, BooleanSupplier interrupted, boolean colours, Optional<Pager> pager) {
+    private VisibleOutput(OutputStream out, BooleanSupplier interrupted, Palette colours, Optional<Pager> pager) {
         this.out = out;
         this.interrupted = interrupted;
         this.colours = colours;
@@ -76,16 +73,9 @@ public final class VisibleOutput extends OutputStream {
         }
     }
 
-    /** Whether {@code environment}, of a process at a terminal, allows colours. */
-    public static boolean coloursIn(Map<String, String> environment) {
-        String terminal = environment.getOrDefault("TERM", "dumb");
-        return !terminal.startsWith("dumb")
-                && environment.getOrDefault("NO_COLOR", "").isEmpty();
-    }
-
     /** Writes a whole line, in green if it begins with + (added) and in red if it begins with - (removed). */
     synchronized void change(byte[] line) throws IOException {
-        String colour = colours ? colourOf(line) : "";
+        String colour = colourOf(line);
         if (colour.isEmpty() || interrupted.getAsBoolean()) {
             write(line);
             return;
@@ -96,12 +86,12 @@ public final class VisibleOutput extends OutputStream {
         out.write(PLAIN.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static String colourOf(byte[] line) {
+    private String colourOf(byte[] line) {
         String begin = new String(line, StandardCharsets.UTF_8).stripLeading();
         if (begin.startsWith("+")) {
-            return GREEN;
+            return colours.select(Colour.GREEN);
         }
-        return begin.startsWith("-") ? RED : "";
+        return begin.startsWith("-") ? colours.select(Colour.RED) : "";
     }
 
     @Override

@@ -39,7 +39,7 @@ class VisibleOutputTest {
 
     @Test
     void whatIsGainedAndLostIsColouredWhereThatIsWanted() throws IOException {
-        VisibleOutput coloured = new VisibleOutput(shown, interrupted::get, true);
+        VisibleOutput coloured = new VisibleOutput(shown, interrupted::get, Palette.BASIC);
 
         coloured.change(bytes("    + name: e1\u001b[2J"));
         coloured.change(bytes("- name: e2"));
@@ -56,11 +56,10 @@ class VisibleOutputTest {
         output.flush();
 
         assertThat(shown.toString(StandardCharsets.UTF_8)).isEqualTo("+ name: e1");
-        assertThat(VisibleOutput.coloursIn(Map.of("TERM", "xterm"))).isTrue();
-        assertThat(VisibleOutput.coloursIn(Map.of("TERM", "xterm", "NO_COLOR", "1")))
-                .isFalse();
-        assertThat(VisibleOutput.coloursIn(Map.of("TERM", "dumb"))).isFalse();
-        assertThat(VisibleOutput.coloursIn(Map.of())).isFalse();
+        assertThat(Palette.of(Map.of("TERM", "xterm"))).isEqualTo(Palette.BASIC);
+        assertThat(Palette.of(Map.of("TERM", "xterm", "NO_COLOR", "1"))).isEqualTo(Palette.NONE);
+        assertThat(Palette.of(Map.of("TERM", "dumb"))).isEqualTo(Palette.NONE);
+        assertThat(Palette.of(Map.of())).isEqualTo(Palette.NONE);
     }
 
     private static byte[] bytes(String text) {

@@ -3,6 +3,7 @@ package dev.quorate.shell.run;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.output.Folding;
+import dev.quorate.output.Palette;
 import dev.quorate.output.RawText;
 import dev.quorate.output.Surface;
 import dev.quorate.output.Visible;
@@ -39,7 +40,7 @@ public final class StandardStreams {
         OutputStream out =
                 new BufferedOutputStream(new PipeAware(new FileOutputStream(FileDescriptor.out)), BUFFER_BYTES);
         if (surface.terminal()) {
-            boolean colours = VisibleOutput.coloursIn(environment);
+            Palette colours = Palette.of(environment);
             out = new VisibleOutput(out, () -> Thread.currentThread().isInterrupted(), colours);
         }
         return new Streams(

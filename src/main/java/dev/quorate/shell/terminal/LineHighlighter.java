@@ -1,5 +1,6 @@
 package dev.quorate.shell.terminal;
 
+import dev.quorate.output.Colour;
 import dev.quorate.shell.completion.LineHints;
 import dev.quorate.shell.line.Lexer;
 import dev.quorate.shell.line.SourceText;
@@ -15,11 +16,6 @@ import org.jline.utils.AttributedStyle;
 
 /** Colours the flags, quoted words and operators of a line while it is typed, and underlines its first unknown word. */
 final class LineHighlighter implements Highlighter {
-
-    private static final AttributedStyle WRONG =
-            AttributedStyle.DEFAULT.foreground(AttributedStyle.RED).underline();
-    private static final AttributedStyle FLAG = AttributedStyle.DEFAULT.foreground(AttributedStyle.CYAN);
-    private static final AttributedStyle QUOTED = AttributedStyle.DEFAULT.foreground(AttributedStyle.GREEN);
 
     /** A longer text, such as a paste, is not read again at every key. */
     private static final int LONGEST = 2000;
@@ -48,17 +44,17 @@ final class LineHighlighter implements Highlighter {
             }
         }
         hints.unknown(buffer)
-                .ifPresent(word -> styles.put(word, look.colour() ? WRONG : AttributedStyle.DEFAULT.underline()));
+                .ifPresent(word -> styles.put(word, look.in(Colour.RED).underline()));
         AttributedStringBuilder shown = new AttributedStringBuilder();
         styles.forEach((word, style) -> shown.append(buffer, shown.length(), word.start())
                 .styled(style, buffer.substring(word.start(), Math.min(word.end(), buffer.length()))));
         return shown.append(buffer, shown.length(), buffer.length()).toAttributedString();
     }
 
-    private static AttributedStyle style(Word word) {
+    private AttributedStyle style(Word word) {
         if (word.quoted()) {
-            return QUOTED;
+            return look.in(Colour.GREEN);
         }
-        return word.text().startsWith("-") ? FLAG : AttributedStyle.DEFAULT;
+        return word.text().startsWith("-") ? look.in(Colour.CYAN) : AttributedStyle.DEFAULT;
     }
 }

@@ -43,7 +43,7 @@ final class LineStreams implements OperatorTerminal {
         this.look = look;
         this.waiting = new WaitNotice(terminal);
         this.output =
-                new VisibleOutput(new Output(), () -> interrupted, look.colour()).with(pager(terminal, environment));
+                new VisibleOutput(new Output(), () -> interrupted, look.palette()).with(pager(terminal, environment));
     }
 
     private static Optional<Pager> pager(Terminal terminal, Map<String, String> environment) {

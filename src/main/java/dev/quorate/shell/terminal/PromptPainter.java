@@ -3,6 +3,7 @@ package dev.quorate.shell.terminal;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.health.ClusterHealth;
 import dev.quorate.health.SeenHealth;
+import dev.quorate.output.Colour;
 import dev.quorate.output.Visible;
 import dev.quorate.session.Protection.State;
 import dev.quorate.session.Session;
@@ -23,8 +24,7 @@ final class PromptPainter {
     private static final Endpoint NOWHERE_IN_PARTICULAR = new Endpoint("127.0.0.1:2379");
 
     private static final int FEW_DAYS = 14;
-    private static final List<Integer> CONTEXT_COLOURS =
-            List.of(AttributedStyle.CYAN, AttributedStyle.BLUE, AttributedStyle.MAGENTA, AttributedStyle.GREEN);
+    private static final List<Colour> CONTEXT_COLOURS = List.of(Colour.CYAN, Colour.BLUE, Colour.MAGENTA, Colour.GREEN);
 
     private final TerminalStyle look;
 
@@ -48,7 +48,7 @@ final class PromptPainter {
             health.ifPresentOrElse(known -> seen(prompt, known), () -> prompt.append(look.choose(" …", " ...")));
         }
         if (session.etcd().tls().skipVerify()) {
-            styled(prompt, RED, " UNVERIFIED");
+            styled(prompt, look.in(Colour.RED), " UNVERIFIED");
         }
         facts.certificateDays().ifPresent(days -> certificate(prompt, days));
         protection(prompt, facts.protection());
@@ -80,22 +80,22 @@ final class PromptPainter {
     }
 
     /** A protected context is red. Any other has a colour that depends only on its name. */
-    private static AttributedStyle contextStyle(PromptFacts facts) {
+    private AttributedStyle contextStyle(PromptFacts facts) {
         if (!(facts.protection() instanceof State.Open)) {
-            return RED.bold();
+            return look.in(Colour.RED).bold();
         }
         return facts.session()
                 .cluster()
                 .map(name -> CONTEXT_COLOURS.get(Math.floorMod(name.hashCode(), CONTEXT_COLOURS.size())))
-                .map(AttributedStyle.BOLD::foreground)
+                .map(colour -> look.in(colour).bold())
                 .orElse(AttributedStyle.DEFAULT);
     }
 
     private void certificate(AttributedStringBuilder prompt, long days) {
         if (days < 0) {
-            styled(prompt, RED, " CERT-EXPIRED");
+            styled(prompt, look.in(Colour.RED), " CERT-EXPIRED");
         } else if (days < FEW_DAYS) {
-            styled(prompt, YELLOW, " CERT " + (days == 0 ? "<1" : days) + "d");
+            styled(prompt, look.in(Colour.YELLOW), " CERT " + (days == 0 ? "<1" : days) + "d");
         }
     }
 
@@ -104,7 +104,7 @@ final class PromptPainter {
             prompt.append(" jobs=" + jobs.size());
         }
         if (jobs.stream().anyMatch(job -> job.state() == JobStatus.State.ASKING)) {
-            styled(prompt, YELLOW, " ASKING");
+            styled(prompt, look.in(Colour.YELLOW), " ASKING");
         }
     }
 
@@ -120,8 +120,8 @@ final class PromptPainter {
     private void seen(AttributedStringBuilder prompt, SeenHealth seen) {
         switch (seen) {
             case ClusterHealth health -> state(prompt, health);
-            case SeenHealth.Silent silent -> styled(prompt, RED, " NO-ANSWER");
-            case SeenHealth.LogIn logIn -> styled(prompt, YELLOW, " log in");
+            case SeenHealth.Silent silent -> styled(prompt, look.in(Colour.RED), " NO-ANSWER");
+            case SeenHealth.LogIn logIn -> styled(prompt, look.in(Colour.YELLOW), " log in");
             case SeenHealth.NotPermitted denied -> prompt.append(" (" + Visible.text(denied.user()) + ")");
         }
     }
@@ -132,18 +132,19 @@ final class PromptPainter {
         styled(prompt, colour(health), votes);
         health.leader().ifPresent(leader -> prompt.append(" L=").append(Visible.line(leader)));
         if (!health.quorum()) {
-            styled(prompt, RED, " NO-QUORUM");
+            styled(prompt, look.in(Colour.RED), " NO-QUORUM");
         }
         for (String alarm : health.alarms()) {
-            styled(prompt, RED, " " + Visible.line(alarm));
+            styled(prompt, look.in(Colour.RED), " " + Visible.line(alarm));
         }
     }
 
     private void protection(AttributedStringBuilder prompt, State protection) {
         switch (protection) {
             case State.Open open -> {}
-            case State.Locked locked -> styled(prompt, GUARDED, " PROTECTED");
-            case State.Unlocked unlocked -> styled(prompt, YELLOW, " UNLOCKED " + remaining(unlocked.left()));
+            case State.Locked locked -> styled(prompt, look.in(Colour.MAGENTA).bold(), " PROTECTED");
+            case State.Unlocked unlocked ->
+                styled(prompt, look.in(Colour.YELLOW), " UNLOCKED " + remaining(unlocked.left()));
         }
     }
 
@@ -153,16 +154,11 @@ final class PromptPainter {
         return seconds > 60 ? (seconds + 59) / 60 + "m" : seconds + "s";
     }
 
-    private static final AttributedStyle RED = AttributedStyle.DEFAULT.foreground(AttributedStyle.RED);
-    private static final AttributedStyle GUARDED = AttributedStyle.BOLD.foreground(AttributedStyle.MAGENTA);
-    private static final AttributedStyle YELLOW = AttributedStyle.DEFAULT.foreground(AttributedStyle.YELLOW);
-    private static final AttributedStyle GREEN = AttributedStyle.DEFAULT.foreground(AttributedStyle.GREEN);
-
-    private static AttributedStyle colour(ClusterHealth health) {
+    private AttributedStyle colour(ClusterHealth health) {
         if (!health.quorum()) {
-            return RED;
+            return look.in(Colour.RED);
         }
-        return health.healthy() == health.total() ? GREEN : YELLOW;
+        return health.healthy() == health.total() ? look.in(Colour.GREEN) : look.in(Colour.YELLOW);
     }
 
     private void styled(AttributedStringBuilder prompt, AttributedStyle style, String text) {

@@ -1,5 +1,6 @@
 package dev.quorate.shell.terminal;
 
+import dev.quorate.output.Colour;
 import dev.quorate.output.Emphasis;
 import dev.quorate.output.KeyPress;
 import dev.quorate.output.LiveScreen;
@@ -117,9 +118,9 @@ final class TerminalScreen implements LiveScreen {
         return switch (emphasis) {
             case NONE, MARKED -> plain;
             case HEADING -> plain.bold();
-            case GOOD -> plain.foreground(AttributedStyle.GREEN);
-            case WARNING -> plain.foreground(AttributedStyle.YELLOW);
-            case BAD -> plain.bold().foreground(AttributedStyle.RED);
+            case GOOD -> look.in(Colour.GREEN);
+            case WARNING -> look.in(Colour.YELLOW);
+            case BAD -> look.in(Colour.RED).bold();
             case FAINT -> plain.faint();
         };
     }

@@ -7,6 +7,7 @@ import dev.quorate.audit.SecretRule;
 import dev.quorate.command.CompletionKind;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.finding.Finding;
+import dev.quorate.output.Palette;
 import dev.quorate.output.RawText;
 import dev.quorate.output.Visible;
 import dev.quorate.shell.completion.CompletionSource;
@@ -234,7 +235,7 @@ public final class LineFuzzer implements Fuzzer {
     }
 
     private void highlight(String line) {
-        var highlighter = new LineHighlighter(hints, fence, new TerminalStyle(true, true));
+        var highlighter = new LineHighlighter(hints, fence, new TerminalStyle(true, Palette.BASIC));
 
         assertThat(highlighter.highlight(null, line).toString()).isEqualTo(line);
     }

@@ -6,6 +6,7 @@ import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.health.ClusterHealth;
 import dev.quorate.health.SeenHealth;
+import dev.quorate.output.Palette;
 import dev.quorate.session.Protection.State;
 import dev.quorate.session.Session;
 import java.time.Duration;
@@ -21,7 +22,7 @@ class PromptPainterTest {
     private static final State OPEN = new State.Open();
     private static final String NO_COLOUR = "\033[";
 
-    private final PromptPainter painter = new PromptPainter(new TerminalStyle(true, true));
+    private final PromptPainter painter = new PromptPainter(new TerminalStyle(true, Palette.BASIC));
 
     @Test
     void tellsClusterVotesLeaderAndAlarms() {
@@ -81,7 +82,7 @@ class PromptPainterTest {
 
     @Test
     void isPlainWhereTheTerminalIs() {
-        PromptPainter plain = new PromptPainter(new TerminalStyle(false, false));
+        PromptPainter plain = new PromptPainter(new TerminalStyle(false, Palette.NONE));
 
         String prompt = plain.paint(facts(session("prod"), Optional.of(health(1, 3, false, null, "NOSPACE")), OPEN), 80)
                 .toAnsi();
