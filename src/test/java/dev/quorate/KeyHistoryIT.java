@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code kv …} and the way back from what was typed, on a real member. */
+/** {@code kv ...} and the way back from what was typed, on a real member. */
 class KeyHistoryIT {
 
     private static EtcdCluster etcd;
@@ -85,7 +85,7 @@ class KeyHistoryIT {
         assertThat(undone.output()).isEqualTo("249 keys changed\n");
         assertThat(undone.status()).isEqualTo(1);
         assertThat(undone.error().toString())
-                .contains("… and 240 keys more")
+                .contains("... and 240 keys more")
                 .contains("left alone, as somebody changed them meanwhile: /shared/123");
         assertThat(values("/shared/").lines().distinct()).containsExactly("mine", "theirs");
     }

@@ -74,7 +74,7 @@ final class Adopting {
         throw OperatorException.of(
                 ExitCode.BAD_CONNECTION,
                 "no endpoint answers, so the members are unknown" + why((ProbeResult.Nothing) look),
-                "connect to the cluster first: connect ENDPOINTS --cacert … --cert … --key …; if it is down, name its hosts with --hosts");
+                "connect to the cluster first: connect ENDPOINTS --cacert ... --cert ... --key ...; if it is down, name its hosts with --hosts");
     }
 
     private static String why(ProbeResult.Nothing nothing) {

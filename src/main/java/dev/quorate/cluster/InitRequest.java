@@ -33,13 +33,13 @@ record InitRequest(String name, List<NodeSpec> members, Optional<Example> like) 
         return line.get(ClusterFlags.NEW_NAME)
                 .or(() -> like.map(example -> example.spec().name()))
                 .orElseGet(() -> {
-                    requirePerson(line, "the new cluster has no name", "cluster init NAME --member etcd1=10.0.0.1 …");
+                    requirePerson(line, "the new cluster has no name", "cluster init NAME --member etcd1=10.0.0.1 ...");
                     return questions.name();
                 });
     }
 
     private static List<NodeSpec> asked(Invocation line, InitQuestions questions) {
-        String hint = "name them: --member etcd1=10.0.0.1 --member etcd2=10.0.0.2 …, or take those of --like 000";
+        String hint = "name them: --member etcd1=10.0.0.1 --member etcd2=10.0.0.2 ..., or take those of --like 000";
         requirePerson(line, "the new cluster has no members", hint);
         List<NodeSpec> members = questions.members();
         if (members.isEmpty()) {

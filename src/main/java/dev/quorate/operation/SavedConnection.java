@@ -25,6 +25,6 @@ public interface SavedConnection {
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         "no saved connection to " + cluster + ", whose certificates were made elsewhere",
-                        "save it: connect ENDPOINTS --cacert … --cert … --key …, then context save " + cluster));
+                        "save it: connect ENDPOINTS --cacert ... --cert ... --key ..., then context save " + cluster));
     }
 }

@@ -29,7 +29,7 @@ record CellText(List<String> lines) {
 
     /**
      * The lines, wrapped at {@code width}. If there are more than {@code most}, the rest is replaced by a line with
-     * {@code …}.
+     * {@code ...}.
      */
     List<String> within(int width, int most) {
         List<String> broken = new ArrayList<>();
@@ -37,7 +37,7 @@ record CellText(List<String> lines) {
             breakLine(line, width, broken, most);
             if (broken.size() > most) {
                 broken.subList(most - 1, broken.size()).clear();
-                broken.add("…");
+                broken.add(".".repeat(Math.min(3, width)));
                 return broken;
             }
         }

@@ -46,7 +46,7 @@ final class ChangePreview {
         new KeyChangesView(first, hex).lines(new Notes(note));
         long more = written + deleted - first.size();
         if (more > 0) {
-            note.accept(String.format(Locale.ROOT, "… and %,d keys more", more));
+            note.accept(String.format(Locale.ROOT, "... and %,d keys more", more));
         }
     }
 
@@ -63,7 +63,7 @@ final class ChangePreview {
 
         @Override
         public void change(String text) {
-            note.accept(text.length() > LONGEST_LINE ? text.substring(0, LONGEST_LINE) + "…" : text);
+            note.accept(text.length() > LONGEST_LINE ? text.substring(0, LONGEST_LINE) + "..." : text);
         }
     }
 

@@ -139,7 +139,7 @@ class TableRendererTest {
         String[] lines = Written.table(table, Surface.terminal(24)).split("\n");
 
         assertThat(lines).hasSize(16);
-        assertThat(lines[14]).isEqualTo("| …                    |");
+        assertThat(lines[14]).isEqualTo("| ...                  |");
     }
 
     @Test

@@ -63,7 +63,7 @@ final class ConnectFailure {
         if (words == null) {
             return "the server ended the connection";
         }
-        return words.length() <= LONGEST_REASON ? words : words.substring(0, LONGEST_REASON) + "…";
+        return words.length() <= LONGEST_REASON ? words : words.substring(0, LONGEST_REASON) + "...";
     }
 
     /** A connect timeout is a ConnectException if the kernel gives up first. */

@@ -47,7 +47,7 @@ public record Slice(byte[] page, int offset, int length) {
 
     /** The text for use in a message, shortened if it is long. */
     String shortText() {
-        return length <= SHOWN ? text() : new Slice(page, offset, SHOWN).text() + "…";
+        return length <= SHOWN ? text() : new Slice(page, offset, SHOWN).text() + "...";
     }
 
     int compareTo(Slice other) {
