@@ -47,7 +47,7 @@ class CompletionScriptsIT {
             List.of("quorate lease gr", "quorate lease grant "),
             List.of("quorate get --print-v", "quorate get --print-value-only "),
             List.of("quorate compact --ph", "quorate compact --physical "),
-            List.of("quorate -w js", "quorate -w json "),
+            List.of("quorate -w ya", "quorate -w yaml "),
             List.of("quorate get foo --order=AS", "quorate get foo --order=ASCEND "),
             List.of("quorate --endpoints x:1 member upd", "quorate --endpoints x:1 member update "),
             List.of("quorate get /app/ho", "quorate get /app/host "),

@@ -10,7 +10,10 @@ public enum OutputFormat {
     JSON,
     YAML,
     FIELDS,
-    PROTOBUF;
+    PROTOBUF,
+    CSV,
+    MD,
+    JSONL;
 
     /** Resolves {@code AUTO} to one of the other formats. */
     public OutputFormat resolve(View view, Surface surface) {

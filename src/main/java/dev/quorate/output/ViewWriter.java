@@ -64,6 +64,9 @@ public final class ViewWriter {
             case JSON -> json(view, sink);
             case YAML -> yaml(view, sink);
             case TABLE -> table(view, sink);
+            case CSV -> rows(view, sink).csv();
+            case MD -> rows(view, sink).markdown();
+            case JSONL -> rows(view, sink).jsonLines(new JsonRenderer(sink, surface.terminal()));
             case PROTOBUF -> view.protobuf(new CompatSink(sink, compat, hexIds, false));
         }
     }
@@ -77,6 +80,13 @@ public final class ViewWriter {
         Table table = view.table();
         columns = table.columns();
         new TableRenderer(sink, surface, TableBorder.of(compat)).write(table);
+    }
+
+    private RowRenderer rows(View view, LineSink sink) {
+        Table table = view.table();
+        boolean continued = columns.equals(table.columns());
+        columns = table.columns();
+        return new RowRenderer(table, textual(sink), continued);
     }
 
     /** The columns of the last table that was written; empty if there was none. */

@@ -4,6 +4,7 @@ import dev.quorate.audit.AuditEntry;
 import dev.quorate.audit.AuditEvent;
 import dev.quorate.audit.AuditEvent.Kind;
 import dev.quorate.output.LineSink;
+import dev.quorate.output.Markdown;
 import dev.quorate.output.Table;
 import dev.quorate.output.Tree;
 import dev.quorate.output.View;
@@ -41,7 +42,7 @@ record TimelineView(String cluster, List<AuditEntry> entries) implements View {
                 .filter(event -> event.kind() == Kind.DONE)
                 .map(AuditEvent::plan)
                 .collect(Collectors.toSet());
-        out.line("# Timeline of " + text(cluster));
+        out.line("# Timeline of " + Markdown.text(cluster));
         out.line("");
         out.line(summary());
         out.line("");
@@ -49,7 +50,7 @@ record TimelineView(String cluster, List<AuditEntry> entries) implements View {
             AuditEvent event = entry.event();
             String indent = event.plan().isEmpty() || event.kind() == Kind.PLAN ? "" : "  ";
             out.line(indent + "- " + AuditView.time(entry) + " " + sentence(entry, completed));
-            event.notes().forEach(note -> out.line(indent + "  - " + text(note)));
+            event.notes().forEach(note -> out.line(indent + "  - " + Markdown.text(note)));
         }
     }
 
@@ -66,14 +67,14 @@ record TimelineView(String cluster, List<AuditEntry> entries) implements View {
     private static String sentence(AuditEntry entry, Set<String> completed) {
         AuditEvent event = entry.event();
         return switch (event.kind()) {
-            case READ, CHANGE -> text(entry.user()) + " ran " + code(event.text()) + result(entry);
-            case START -> text(entry.user()) + " started " + code(event.text()) + "; **no end was recorded**";
-            case ASSESSMENT -> "**Found:** " + text(event.text());
+            case READ, CHANGE -> Markdown.text(entry.user()) + " ran " + code(event.text()) + result(entry);
+            case START -> Markdown.text(entry.user()) + " started " + code(event.text()) + "; **no end was recorded**";
+            case ASSESSMENT -> "**Found:** " + Markdown.text(event.text());
             case PLAN ->
                 "Plan " + code(event.text()) + " started"
                         + (completed.contains(event.plan()) ? "" : " and **was not completed**");
-            case STEP -> text(event.host() + ": " + event.text()) + result(entry);
-            case HOST -> text(event.host()) + ": " + code(event.text()) + result(entry);
+            case STEP -> Markdown.text(event.host() + ": " + event.text()) + result(entry);
+            case HOST -> Markdown.text(event.host()) + ": " + code(event.text()) + result(entry);
             case DONE -> "Plan completed";
         };
     }
@@ -81,11 +82,6 @@ record TimelineView(String cluster, List<AuditEntry> entries) implements View {
     private static String result(AuditEntry entry) {
         String failure = entry.status() == 0 ? "" : ", **failed** with status " + entry.status();
         return " (" + DurationText.seconds(entry.took()) + ")" + failure;
-    }
-
-    /** Names and messages come from clusters and hosts, and must not become links, images or HTML. */
-    private static String text(String text) {
-        return Visible.line(text).replaceAll("[\\\\`*_\\[\\]<>&#~]", "\\\\$0");
     }
 
     /** A code span ends at a run of backticks as long as the one that opened it (CommonMark, section 6.1). */

@@ -83,7 +83,7 @@ class LineHelpTest {
         assertThat(values("get a --form t")).containsExactly("table");
         assertThat(values("get a --form=y")).containsExactly("--form=yaml");
         assertThat(values("get a --forms json,y")).containsExactly("json,yaml");
-        assertThat(values("get a --forms json,j")).isEmpty();
+        assertThat(values("get a --forms yaml,y")).isEmpty();
         assertThat(values("get a --prefix=t")).containsExactly("--prefix=true");
         assertThat(values("get a -w y")).containsExactly("yaml");
     }
