@@ -106,6 +106,14 @@ class ExplainIT {
         assertThat(result).returns("", Program.Result::output).returns(0, Program.Result::status);
     }
 
+    @Test
+    void aMemberIsFoundByTheBeginningOfItsId() {
+        String id = run("member list").output().split(",", 2)[0];
+
+        assertThat(run("explain member remove " + id.substring(0, 4)).output()).contains("ID=" + id);
+        assertThat(run("explain member remove " + id.substring(0, 3)).output()).doesNotContain(id);
+    }
+
     private Program.Result run(String lines) {
         return new Program(home)
                 .with("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text())

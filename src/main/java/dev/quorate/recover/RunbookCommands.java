@@ -6,6 +6,7 @@ import dev.quorate.command.CommandSpec;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.Nearest;
 import dev.quorate.failure.OperatorException;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +37,16 @@ final class RunbookCommands implements CommandGroup {
             line.print(new RunbookListView(Runbook.all()));
             return;
         }
-        line.print(new RunbookView(Runbook.named(name.get())
+        line.print(new RunbookView(Runbook.named(name.get()).orElseGet(() -> nearest(line, name.get()))));
+    }
+
+    private static Runbook nearest(Invocation line, String name) {
+        Runbook nearest = Nearest.to(
+                        name, Runbook.all().stream().map(Runbook::name).toList())
+                .flatMap(Runbook::named)
                 .orElseThrow(() -> OperatorException.of(
-                        ExitCode.INVALID_INPUT, "there is no runbook \"" + name.get() + "\"", "runbook lists them"))));
+                        ExitCode.INVALID_INPUT, "there is no runbook \"" + name + "\"", "runbook lists them"));
+        line.note("there is no runbook \"" + name + "\"; this is " + nearest.name());
+        return nearest;
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,9 @@ public final class NamedMembers implements MemberEndpoints {
 
     /** Means all members, unless a member has this name. */
     public static final String ALL = "cluster";
+
+    /** Fewer digits could be a mistyped name, such as {@code e1} or {@code db2}. */
+    private static final int SHORTEST_PREFIX = 4;
 
     private final Sessions sessions;
     private final Connections connections;
@@ -121,15 +125,21 @@ public final class NamedMembers implements MemberEndpoints {
         return told;
     }
 
-    /** The member of {@code members} with the name {@code word}, or with that id in hexadecimal. */
+    /**
+     * The member of {@code members} with the name {@code word}, or the only one whose hexadecimal ID begins with it. Names cannot be
+     * shortened: removing {@code etcd1} a second time must not remove {@code etcd10}.
+     */
     public static Optional<Member> find(String word, List<Member> members) {
-        Optional<Member> named =
-                members.stream().filter(member -> member.name().equals(word)).findFirst();
-        return named.isPresent()
-                ? named
-                : members.stream()
-                        .filter(member -> member.hexId().equalsIgnoreCase(word))
-                        .findFirst();
+        String digits = word.toLowerCase(Locale.ROOT);
+        List<Member> byId = members.stream()
+                .filter(member -> digits.length() < SHORTEST_PREFIX
+                        ? member.hexId().equals(digits)
+                        : member.hexId().startsWith(digits))
+                .toList();
+        return members.stream()
+                .filter(member -> member.name().equals(word))
+                .findFirst()
+                .or(() -> byId.size() == 1 ? Optional.of(byId.getFirst()) : Optional.empty());
     }
 
     /** The error that {@code word} is not one of {@code members}. */

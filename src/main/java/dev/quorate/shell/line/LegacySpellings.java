@@ -43,6 +43,8 @@ public final class LegacySpellings {
             Map.entry("ls", LIST),
             Map.entry("cluster-health", new Spelling(List.of("endpoint", "health"), null, List.of("--cluster"))),
             Map.entry("backup", Spelling.of("snapshot save")),
+            Map.entry("source", Spelling.of("run")),
+            Map.entry("transcript", new Spelling(List.of("recover", "timeline"), null, List.of("--all"))),
             Map.entry("quit", Spelling.of("exit")),
             Map.entry("logout", Spelling.of("exit")),
             Map.entry("?", Spelling.of("help")));
