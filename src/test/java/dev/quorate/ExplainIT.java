@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,6 +49,10 @@ class ExplainIT {
                 "lease keep-alive 1f|Lease.LeaseKeepAlive ID=1f",
                 "top|Maintenance.Status",
                 "edit /k|KV.Txn",
+                "status --live|Maintenance.Status",
+                "recover|Maintenance.Status",
+                "host logs -f --hosts ann@192.0.2.1|would read the journal of etcd",
+                "set command-timeout 30s|command-timeout: 5s -> 30s",
                 "put /k v --dry-run=false|KV.Put"
             })
     void showsTheRequestsOfALineWithoutWriting(String line, String expected) {
@@ -112,6 +118,28 @@ class ExplainIT {
 
         assertThat(run("explain member remove " + id.substring(0, 4)).output()).contains("ID=" + id);
         assertThat(run("explain member remove " + id.substring(0, 3)).output()).doesNotContain(id);
+    }
+
+    @Test
+    void leavesTheSessionAsItIs() {
+        run("context save other --endpoints 192.0.2.1:2379; use --none");
+
+        Program.Result result =
+                run("explain use other; explain connect 192.0.2.2; explain set hex true; put /k v; get /k");
+
+        assertThat(result.output()).contains("-> 192.0.2.1:2379").endsWith("OK\n/k\nv\n");
+    }
+
+    @Test
+    void listsTheCommandsOfAScriptWithoutRunningThem() throws IOException {
+        Files.writeString(home.resolve("inner"), "member remove x\n");
+        Path script = Files.writeString(home.resolve("outer"), "put /script hunter2\nif quorum\ninclude inner\nend\n");
+
+        String output = run("explain run " + script + "; get /script").output();
+
+        assertThat(output)
+                .contains("outer:1: put (writes)", "inner:1: member remove (destroys)")
+                .doesNotContain("hunter2");
     }
 
     private Program.Result run(String lines) {

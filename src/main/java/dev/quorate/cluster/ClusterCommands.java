@@ -76,6 +76,7 @@ public final class ClusterCommands implements CommandGroup {
                         .example("cluster plan prod")
                         .flags(PARK, RollingFlags.OUTAGE, FULL)
                         .details(ClusterHelp.PLAN)
+                        .explainable()
                         .runs(this::plan),
                 command(choice, "up", "Builds the cluster on its hosts, or repairs what is missing", Effect.DISRUPTS)
                         .example("cluster up prod")
@@ -87,6 +88,7 @@ public final class ClusterCommands implements CommandGroup {
                         .example("cluster drift prod")
                         .flags(FULL)
                         .details(ClusterHelp.DRIFT)
+                        .explainable()
                         .runs(this::drift),
                 command(choice, "restart", "Restarts members one after another while the others serve", Effect.DISRUPTS)
                         .flags(MEMBERS, RollingFlags.OUTAGE, RollingFlags.SOAK)

@@ -1,7 +1,9 @@
 package dev.quorate.command;
 
+import dev.quorate.trace.LineTrace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -25,6 +27,7 @@ import java.util.function.Predicate;
  *     variables with quotes, blanks or other special characters are refused there
  * @param repeatable whether {@code every} may run it repeatedly, if it only reads
  * @param foregroundOnly whether it uses the terminal itself, so that it cannot run in a job
+ * @param explainable whether {@code explain} may try it, although it neither queries members nor changes a cluster
  * @param scriptCheck an additional check of its lines in a script, made before the script runs
  * @param arguments in order; only the last may take more than one word
  * @param flags its own flags, without the global options
@@ -49,6 +52,7 @@ public record CommandSpec(
         Predicate<Values> reparses,
         boolean repeatable,
         boolean foregroundOnly,
+        boolean explainable,
         ScriptCheck scriptCheck,
         List<Argument<?>> arguments,
         List<Flag<?>> flags,
@@ -92,6 +96,7 @@ public record CommandSpec(
                 reparses,
                 repeatable,
                 foregroundOnly,
+                explainable,
                 scriptCheck,
                 arguments,
                 flags,
@@ -128,6 +133,8 @@ public record CommandSpec(
         private ScriptCheck scriptCheck = line -> {};
         private boolean foregroundOnly;
         private boolean hidden;
+        private boolean explainable;
+        private Optional<Handler> explanation = Optional.empty();
 
         private Builder(String words, String summary) {
             this.words = words;
@@ -245,6 +252,18 @@ public record CommandSpec(
             return this;
         }
 
+        /** The command writes nothing, not even on this machine, so {@code explain} may run it up to its first result. */
+        public Builder explainable() {
+            explainable = true;
+            return this;
+        }
+
+        /** {@code explain} runs {@code description} instead of the command. It changes nothing, and notes what the line would do. */
+        public Builder explainedBy(Handler description) {
+            explanation = Optional.of(description);
+            return explainable();
+        }
+
         public Builder hide() {
             hidden = true;
             return this;
@@ -279,12 +298,19 @@ public record CommandSpec(
                     reparses,
                     repeatable,
                     foregroundOnly,
+                    explainable,
                     scriptCheck,
                     arguments,
                     flags,
                     requests,
                     hidden,
-                    handler);
+                    explanation
+                            .map(description -> unlessExplained(handler, description))
+                            .orElse(handler));
         }
+    }
+
+    private static Handler unlessExplained(Handler usual, Handler description) {
+        return line -> (LineTrace.current().isPresent() ? description : usual).run(line);
     }
 }

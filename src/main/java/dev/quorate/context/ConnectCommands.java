@@ -7,6 +7,7 @@ import dev.quorate.command.CompletionKind;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
+import dev.quorate.etcd.EndpointList;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,6 +43,7 @@ public final class ConnectCommands implements CommandGroup {
                     """)
                 .arguments(ENDPOINTS)
                 .flags(SAVE)
+                .explainedBy(ConnectCommands::describe)
                 .runs(this::connect));
     }
 
@@ -51,5 +53,11 @@ public final class ConnectCommands implements CommandGroup {
         line.print(connected.view());
         connector.warning().ifPresent(line::note);
         connected.note().ifPresent(line::note);
+    }
+
+    private static void describe(Invocation line) {
+        line.note("would send later lines to " + EndpointList.shown(String.join(",", line.get(ENDPOINTS)))
+                + ", if it answers");
+        line.get(SAVE).ifPresent(name -> line.note("would save that as the context " + name));
     }
 }

@@ -59,6 +59,7 @@ public final class ContextCommands implements CommandGroup {
                         .arguments(WHICH)
                         .flags(NONE)
                         .changesSession()
+                        .explainedBy(this::describeUse)
                         .runs(this::use),
                 declare("context list", "Lists the saved contexts")
                         .example("context list")
@@ -99,6 +100,14 @@ public final class ContextCommands implements CommandGroup {
         }
         sessions.change(resolver.using(sessions.standing(), context));
         line.note("using " + context.name() + ": " + sessions.standing().endpointList());
+    }
+
+    private void describeUse(Invocation line) {
+        Session now = sessions.standing();
+        Session next = line.get(NONE)
+                ? resolver.withoutContext(now)
+                : resolver.using(now, contexts.get(line.get(WHICH).orElseThrow(ContextCommands::noName)));
+        resolver.differences(now, next).forEach(line::note);
     }
 
     private void useNone(Invocation line) {

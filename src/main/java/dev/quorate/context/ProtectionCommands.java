@@ -17,6 +17,7 @@ import dev.quorate.guard.Risk;
 import dev.quorate.session.ContextStore;
 import dev.quorate.session.Protection;
 import dev.quorate.session.Sessions;
+import dev.quorate.time.DurationText;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -71,6 +72,8 @@ public final class ProtectionCommands implements CommandGroup {
                               unlock 15m INC-42: drop the stale lock\
                             """)
                         .arguments(TIME, REASON)
+                        .explainedBy(line -> line.note(
+                                "would allow changes to " + inUse() + " for " + DurationText.text(line.get(TIME))))
                         .runs(this::unlock));
     }
 

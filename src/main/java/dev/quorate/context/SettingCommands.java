@@ -10,6 +10,7 @@ import dev.quorate.command.Secrecy;
 import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.session.Connections;
+import dev.quorate.session.Session;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.SettingName;
@@ -57,12 +58,16 @@ public final class SettingCommands implements CommandGroup {
                         .changesSession()
                         .details("context explain shows all settings and where each came from.")
                         .arguments(NAME, VALUE)
+                        .explainedBy(line -> resolver.differences(sessions.standing(), withValue(line))
+                                .forEach(line::note))
                         .runs(this::set),
                 CommandSpec.named("unset", "Resets what set changed")
                         .example("unset command-timeout")
                         .group(GROUP)
                         .changesSession()
                         .arguments(NAME)
+                        .explainedBy(line -> resolver.differences(sessions.standing(), withoutValue(line))
+                                .forEach(line::note))
                         .runs(this::unset),
                 CommandSpec.named("x", "Turns the setting expand on or off, as \\x does in psql")
                         .group(GROUP)
@@ -73,12 +78,20 @@ public final class SettingCommands implements CommandGroup {
 
     private void set(Invocation line) {
         forgetPasswords(line.get(NAME));
-        sessions.change(resolver.with(sessions.standing(), line.get(NAME), line.get(VALUE)));
+        sessions.change(withValue(line));
     }
 
     private void unset(Invocation line) {
         forgetPasswords(line.get(NAME));
-        sessions.change(resolver.without(sessions.standing(), line.get(NAME)));
+        sessions.change(withoutValue(line));
+    }
+
+    private Session withValue(Invocation line) {
+        return resolver.with(sessions.standing(), line.get(NAME), line.get(VALUE));
+    }
+
+    private Session withoutValue(Invocation line) {
+        return resolver.without(sessions.standing(), line.get(NAME));
     }
 
     private void forgetPasswords(SettingName changed) {

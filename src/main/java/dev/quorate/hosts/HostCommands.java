@@ -75,30 +75,22 @@ public final class HostCommands implements CommandGroup {
                                 Effect.READS,
                                 HostHelp.FACTS)
                         .flags(HostFlags.with())
+                        .explainedBy(line -> describe(line, "read system, memory, disk, clock and etcd"))
                         .runs(this::facts),
                 declare("exec", "Runs a command on several hosts at once", Effect.WRITES, HostHelp.EXEC)
                         .arguments(COMMAND)
                         .reparses(line -> line.get(COMMAND).size() == 1)
                         .flags(execFlags())
                         .runs(this::exec),
-                on(),
-                declare("logs", "Shows the journals of several hosts, merged by time", Effect.READS, HostHelp.LOGS)
-                        .flags(HostFlags.with(
-                                UNIT,
-                                LINES,
-                                SINCE,
-                                FOLLOW,
-                                EXPLAIN,
-                                HostFlags.SUDO,
-                                SudoFlags.FILE,
-                                SudoFlags.ENVIRONMENT))
-                        .runs(this::logs),
+                onCommand(),
+                logsCommand(),
                 declare(
                                 "trust",
                                 "Shows SSH host keys and adds unknown ones to known_hosts",
                                 Effect.READS,
                                 HostHelp.TRUST)
                         .flags(HostFlags.with())
+                        .explainedBy(line -> describe(line, "add the host key to known_hosts if it is new"))
                         .runs(this::trust),
                 declare(
                                 "copy-key",
@@ -109,7 +101,15 @@ public final class HostCommands implements CommandGroup {
                         .runs(this::copyKey));
     }
 
-    private CommandSpec on() {
+    private CommandSpec logsCommand() {
+        return declare("logs", "Shows the journals of several hosts, merged by time", Effect.READS, HostHelp.LOGS)
+                .flags(HostFlags.with(
+                        UNIT, LINES, SINCE, FOLLOW, EXPLAIN, HostFlags.SUDO, SudoFlags.FILE, SudoFlags.ENVIRONMENT))
+                .explainedBy(line -> describe(line, "read the journal of " + line.get(UNIT)))
+                .runs(this::logs);
+    }
+
+    private CommandSpec onCommand() {
         return CommandSpec.named("on", "Runs a command on all hosts, or on those named")
                 .group("Hosts")
                 .effect(Effect.WRITES)
@@ -133,6 +133,12 @@ public final class HostCommands implements CommandGroup {
                 .effect(effect)
                 .changes(choice::target)
                 .details(details);
+    }
+
+    private void describe(Invocation line, String action) {
+        choice.of(line)
+                .forEach(host ->
+                        line.note("%s (SSH to %s): would %s".formatted(host.name(), host.destination(), action)));
     }
 
     private void facts(Invocation line) throws InterruptedException {

@@ -73,8 +73,9 @@ final class RecoverCommands implements CommandGroup {
                         .runs(this::collect));
     }
 
-    private static CommandSpec.Builder command(String words, String summary) {
+    private CommandSpec.Builder command(String words, String summary) {
         return CommandSpec.named(words, summary)
+                .explainedBy(line -> clusters.with(line, collector::of))
                 .group("Recovery")
                 .arguments(ClusterChoice.NAME)
                 .flags(ClusterChoice.FILE, UnknownCluster.HOSTS, UnknownCluster.SSH_USER, UnknownCluster.UNIT)

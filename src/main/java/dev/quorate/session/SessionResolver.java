@@ -233,4 +233,25 @@ public final class SessionResolver {
         }
         return Path.of(value.word()).toAbsolutePath().normalize().toString();
     }
+
+    /** The settings that differ, without secrets: {@code command-timeout: 5s -> 30s}. */
+    public List<String> differences(Session before, Session after) {
+        List<String> differences = new ArrayList<>();
+        for (SettingName name : SettingName.values()) {
+            String old = shown(before, name);
+            String next = shown(after, name);
+            if (!old.equals(next)) {
+                differences.add(name.word() + ": " + old + " -> " + next);
+            }
+        }
+        return differences;
+    }
+
+    private String shown(Session session, SettingName name) {
+        return explain(session).stream()
+                .filter(value -> value.name() == name)
+                .map(SettingValue::shown)
+                .findFirst()
+                .orElse("(none)");
+    }
 }

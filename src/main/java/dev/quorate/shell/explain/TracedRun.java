@@ -40,6 +40,9 @@ final class TracedRun implements Questions {
 
     /** Only commands that work on a cluster must support a dry run. The others may write local files or run other lines. */
     static boolean canTry(ParsedLine line) {
+        if (line.command().explainable()) {
+            return true;
+        }
         return !line.command().changesSession()
                 && (line.command().answeredByMembers() || line.command().effect() != Effect.READS);
     }

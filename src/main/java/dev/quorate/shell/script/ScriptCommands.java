@@ -85,6 +85,8 @@ public final class ScriptCommands implements CommandGroup {
                                 ScriptFlags.STEP,
                                 ScriptFlags.FROM)
                         .inScripts(line -> running.refuseAgain(line.get(SCRIPT)))
+                        .explainedBy(line ->
+                                reader.get().outline(read(line)).commands().forEach(line::note))
                         .runs(this::run),
                 CommandSpec.named("exit", "Leaves the console, or ends the script")
                         .example("exit")
@@ -94,20 +96,23 @@ public final class ScriptCommands implements CommandGroup {
     }
 
     private void run(Invocation line) throws Exception {
-        Path file = line.get(SCRIPT);
-        running.with(file, () -> run(line, file));
+        running.with(line.get(SCRIPT), () -> runScript(line));
     }
 
-    private void run(Invocation line, Path file) throws Exception {
+    private void runScript(Invocation line) throws Exception {
         Streams streams = LineInvocation.streams(line);
-        Script whole = reader.get().readFile(file, ScriptFlags.variables(line, environment), streams.error());
-        Script script = line.get(ScriptFlags.FROM)
-                .map(number -> reader.get().startingFrom(number, whole, streams.error()))
-                .orElse(whole);
+        Script script = read(line);
         int status = runner.get().run(script, ScriptRunner.Options.of(line), streams);
         if (status != 0) {
             throw OperatorException.passingOn(status, script.name() + " ended with exit " + status);
         }
+    }
+
+    private Script read(Invocation line) {
+        Script whole = reader.get().readFile(line.get(SCRIPT), ScriptFlags.variables(line, environment), line::note);
+        return line.get(ScriptFlags.FROM)
+                .map(number -> reader.get().startingFrom(number, whole, line::note))
+                .orElse(whole);
     }
 
     private static void exit(Invocation line) {

@@ -76,6 +76,10 @@ public final class ScriptReader {
         return rest;
     }
 
+    ScriptOutline outline(Script script) {
+        return new ScriptOutline(lines, script);
+    }
+
     private static String text(Path file) {
         return text(file.toString(), ScriptBytes.of(file));
     }
