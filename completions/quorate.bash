@@ -138,11 +138,11 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'kube ls')
         flags=(--namespace --rev --etcd-prefix)
-        kinds=('--namespace=' '-n=' '--rev=live' '--etcd-prefix=live' '1=')
+        kinds=('--namespace=live' '-n=live' '--rev=live' '--etcd-prefix=live' '1=live')
         ;;
     'kube get')
         flags=(--namespace --output --show-secrets --show-managed-fields --rev --etcd-prefix)
-        kinds=('--namespace=' '-n=' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--etcd-prefix=live' '1=' '2=')
+        kinds=('--namespace=live' '-n=live' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--etcd-prefix=live' '1=live' '2=live')
         ;;
     'kube masterleases')
         flags=(--etcd-prefix)
@@ -150,7 +150,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'kube list')
         flags=(--namespace --rev --etcd-prefix)
-        kinds=('--namespace=' '-n=' '--rev=live' '--etcd-prefix=live' '1=')
+        kinds=('--namespace=live' '-n=live' '--rev=live' '--etcd-prefix=live' '1=live')
         ;;
     member)
         words=(list add remove update promote replace)
@@ -728,7 +728,7 @@ _quorate_at() { # what may stand at a place among the command words
 
 _quorate_options() { # what may stand in every line
     flags+=(--endpoints --cacert --cert --key --discovery-srv --discovery-srv-name --insecure-discovery --insecure-transport --insecure-skip-tls-verify --user --password --password-file --auth-jwt-token --dial-timeout --command-timeout --keepalive-time --keepalive-timeout --max-request-bytes --max-recv-bytes --write-out --compat --hex --expand --debug --yes --dry-run --context --cluster --at --help)
-    kinds+=('--endpoints=live' '--cacert=file' '--cert=file' '--key=file' '--discovery-srv=' '-d=' '--discovery-srv-name=' '--user=' '--password=' '--password-file=file' '--auth-jwt-token=' '--dial-timeout=' '--command-timeout=' '--keepalive-time=' '--keepalive-timeout=' '--max-request-bytes=' '--max-recv-bytes=' '--write-out=:auto table simple json yaml fields protobuf' '-w=:auto table simple json yaml fields protobuf' '--compat=:auto 3.5 3.6 3.7' '--context=live' '--cluster=live' '--at=live')
+    kinds+=('--endpoints=live' '--cacert=file' '--cert=file' '--key=file' '--discovery-srv=' '-d=' '--discovery-srv-name=' '--user=' '--password=' '--password-file=file' '--auth-jwt-token=' '--dial-timeout=' '--command-timeout=' '--keepalive-time=' '--keepalive-timeout=' '--max-request-bytes=' '--max-recv-bytes=' '--write-out=:auto table simple json yaml fields protobuf csv md jsonl' '-w=:auto table simple json yaml fields protobuf csv md jsonl' '--compat=:auto 3.5 3.6 3.7' '--context=live' '--cluster=live' '--at=live')
 }
 
 _quorate_kind() { # what the value of a flag, or the argument at a position, is

@@ -102,16 +102,16 @@ function __quorate_at # what may stand at a place among the command words
             set -a __quorate_also list
         case 'kube ls'
             set -a __quorate_flags --namespace\t'namespace of the objects' --rev\t'the revision to read at, 0 for now' --etcd-prefix\t'the API server\'s --etcd-prefix'
-            set -a __quorate_kinds '--namespace=' '-n=' '--rev=live' '--etcd-prefix=live' '1='
+            set -a __quorate_kinds '--namespace=live' '-n=live' '--rev=live' '--etcd-prefix=live' '1=live'
         case 'kube get'
             set -a __quorate_flags --namespace\t'namespace of the objects' --output\t'format, as in kubectl (default yaml)' --show-secrets\t'show the data and annotations of a secret' --show-managed-fields\t'show metadata.managedFields' --rev\t'the revision to read at, 0 for now' --etcd-prefix\t'the API server\'s --etcd-prefix'
-            set -a __quorate_kinds '--namespace=' '-n=' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--etcd-prefix=live' '1=' '2='
+            set -a __quorate_kinds '--namespace=live' '-n=live' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--etcd-prefix=live' '1=live' '2=live'
         case 'kube masterleases'
             set -a __quorate_flags --etcd-prefix\t'the API server\'s --etcd-prefix'
             set -a __quorate_kinds '--etcd-prefix=live'
         case 'kube list'
             set -a __quorate_flags --namespace\t'namespace of the objects' --rev\t'the revision to read at, 0 for now' --etcd-prefix\t'the API server\'s --etcd-prefix'
-            set -a __quorate_kinds '--namespace=' '-n=' '--rev=live' '--etcd-prefix=live' '1='
+            set -a __quorate_kinds '--namespace=live' '-n=live' '--rev=live' '--etcd-prefix=live' '1=live'
         case member
             set -a __quorate_words list\t'Lists the members of the cluster' add\t'Adds a member; it counts for the quorum even before it has started' remove\t'Removes a member permanently' update\t'Changes the peer URLs of a member' promote\t'Promotes a learner to a voting member' replace\t'Replaces a member whose disk or host is lost'
         case 'member list'
@@ -523,7 +523,7 @@ function __quorate_at # what may stand at a place among the command words
             return 1
     end
     set -a __quorate_flags --endpoints\t'endpoints of the cluster, a comma list, with or without scheme' --cacert\t'CA bundle to verify the servers\' certificates with' --cert\t'client certificate' --key\t'key of the client certificate' --discovery-srv\t'domain whose SRV records list the endpoints' --discovery-srv-name\t'name of the service within the SRV records' --insecure-discovery\t'false ignores endpoints without TLS in the SRV records' --insecure-transport\t'false uses TLS even without certificate files or https://' --insecure-skip-tls-verify\t'accepts any server certificate; for tests only' --user\t'user; the password is asked for' --password\t'password of the user' --password-file\t'file whose first line is the password' --auth-jwt-token\t'token of the user, instead of name and password' --dial-timeout\t'timeout for connecting to an endpoint' --command-timeout\t'timeout of one request, not counting the connection' --keepalive-time\t'idle time before a connection is probed (keepalive)' --keepalive-timeout\t'timeout for the answer to a probe (keepalive)' --max-request-bytes\t'maximum size of a request in bytes (0: no limit)' --max-recv-bytes\t'maximum size of an answer in bytes (0: no limit)' --write-out\t'output format' --compat\t'etcdctl release whose output format is used; auto follows the server' --hex\t'writes keys, values and ids in hexadecimal' --expand\t'writes tables with all columns, one cell per line' --debug\t'adds stack traces to failures' --yes\t'answers every confirmation with yes' --dry-run\t'shows what would change, but changes nothing' --context\t'saved context to use; empty for none' --cluster\t'the same as --context' --at\t'queries only these members, by name; cluster means all; same as @NAME before the command' --help\t'shows help for the command'
-    set -a __quorate_kinds '--endpoints=live' '--cacert=file' '--cert=file' '--key=file' '--discovery-srv=' '-d=' '--discovery-srv-name=' '--user=' '--password=' '--password-file=file' '--auth-jwt-token=' '--dial-timeout=' '--command-timeout=' '--keepalive-time=' '--keepalive-timeout=' '--max-request-bytes=' '--max-recv-bytes=' '--write-out=:auto table simple json yaml fields protobuf' '-w=:auto table simple json yaml fields protobuf' '--compat=:auto 3.5 3.6 3.7' '--context=live' '--cluster=live' '--at=live'
+    set -a __quorate_kinds '--endpoints=live' '--cacert=file' '--cert=file' '--key=file' '--discovery-srv=' '-d=' '--discovery-srv-name=' '--user=' '--password=' '--password-file=file' '--auth-jwt-token=' '--dial-timeout=' '--command-timeout=' '--keepalive-time=' '--keepalive-timeout=' '--max-request-bytes=' '--max-recv-bytes=' '--write-out=:auto table simple json yaml fields protobuf csv md jsonl' '-w=:auto table simple json yaml fields protobuf csv md jsonl' '--compat=:auto 3.5 3.6 3.7' '--context=live' '--cluster=live' '--at=live'
 end
 
 function __quorate_kind # what the value of a flag, or the argument at a position, is

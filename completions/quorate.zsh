@@ -138,11 +138,11 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'kube ls')
         flags=('--namespace:namespace of the objects' '--rev:the revision to read at, 0 for now' '--etcd-prefix:the API server'\''s --etcd-prefix')
-        kinds=('--namespace=' '-n=' '--rev=live' '--etcd-prefix=live' '1=')
+        kinds=('--namespace=live' '-n=live' '--rev=live' '--etcd-prefix=live' '1=live')
         ;;
     'kube get')
         flags=('--namespace:namespace of the objects' '--output:format, as in kubectl (default yaml)' '--show-secrets:show the data and annotations of a secret' '--show-managed-fields:show metadata.managedFields' '--rev:the revision to read at, 0 for now' '--etcd-prefix:the API server'\''s --etcd-prefix')
-        kinds=('--namespace=' '-n=' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--etcd-prefix=live' '1=' '2=')
+        kinds=('--namespace=live' '-n=live' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--etcd-prefix=live' '1=live' '2=live')
         ;;
     'kube masterleases')
         flags=('--etcd-prefix:the API server'\''s --etcd-prefix')
@@ -150,7 +150,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'kube list')
         flags=('--namespace:namespace of the objects' '--rev:the revision to read at, 0 for now' '--etcd-prefix:the API server'\''s --etcd-prefix')
-        kinds=('--namespace=' '-n=' '--rev=live' '--etcd-prefix=live' '1=')
+        kinds=('--namespace=live' '-n=live' '--rev=live' '--etcd-prefix=live' '1=live')
         ;;
     member)
         next=('list:Lists the members of the cluster' 'add:Adds a member; it counts for the quorum even before it has started' 'remove:Removes a member permanently' 'update:Changes the peer URLs of a member' 'promote:Promotes a learner to a voting member' 'replace:Replaces a member whose disk or host is lost')
@@ -728,7 +728,7 @@ _quorate_at() { # what may stand at a place among the command words
 
 _quorate_options() { # what may stand in every line
     flags+=('--endpoints:endpoints of the cluster, a comma list, with or without scheme' '--cacert:CA bundle to verify the servers'\'' certificates with' '--cert:client certificate' '--key:key of the client certificate' '--discovery-srv:domain whose SRV records list the endpoints' '--discovery-srv-name:name of the service within the SRV records' '--insecure-discovery:false ignores endpoints without TLS in the SRV records' '--insecure-transport:false uses TLS even without certificate files or https://' '--insecure-skip-tls-verify:accepts any server certificate; for tests only' '--user:user; the password is asked for' '--password:password of the user' '--password-file:file whose first line is the password' '--auth-jwt-token:token of the user, instead of name and password' '--dial-timeout:timeout for connecting to an endpoint' '--command-timeout:timeout of one request, not counting the connection' '--keepalive-time:idle time before a connection is probed (keepalive)' '--keepalive-timeout:timeout for the answer to a probe (keepalive)' '--max-request-bytes:maximum size of a request in bytes (0: no limit)' '--max-recv-bytes:maximum size of an answer in bytes (0: no limit)' '--write-out:output format' '--compat:etcdctl release whose output format is used; auto follows the server' '--hex:writes keys, values and ids in hexadecimal' '--expand:writes tables with all columns, one cell per line' '--debug:adds stack traces to failures' '--yes:answers every confirmation with yes' '--dry-run:shows what would change, but changes nothing' '--context:saved context to use; empty for none' '--cluster:the same as --context' '--at:queries only these members, by name; cluster means all; same as @NAME before the command' '--help:shows help for the command')
-    kinds+=('--endpoints=live' '--cacert=file' '--cert=file' '--key=file' '--discovery-srv=' '-d=' '--discovery-srv-name=' '--user=' '--password=' '--password-file=file' '--auth-jwt-token=' '--dial-timeout=' '--command-timeout=' '--keepalive-time=' '--keepalive-timeout=' '--max-request-bytes=' '--max-recv-bytes=' '--write-out=:auto table simple json yaml fields protobuf' '-w=:auto table simple json yaml fields protobuf' '--compat=:auto 3.5 3.6 3.7' '--context=live' '--cluster=live' '--at=live')
+    kinds+=('--endpoints=live' '--cacert=file' '--cert=file' '--key=file' '--discovery-srv=' '-d=' '--discovery-srv-name=' '--user=' '--password=' '--password-file=file' '--auth-jwt-token=' '--dial-timeout=' '--command-timeout=' '--keepalive-time=' '--keepalive-timeout=' '--max-request-bytes=' '--max-recv-bytes=' '--write-out=:auto table simple json yaml fields protobuf csv md jsonl' '-w=:auto table simple json yaml fields protobuf csv md jsonl' '--compat=:auto 3.5 3.6 3.7' '--context=live' '--cluster=live' '--at=live')
 }
 
 _quorate_kind() { # what the value of a flag, or the argument at a position, is

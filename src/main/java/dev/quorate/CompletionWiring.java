@@ -10,6 +10,7 @@ import dev.quorate.shell.completion.LineCompletion;
 import dev.quorate.shell.completion.LineHints;
 import dev.quorate.shell.completion.Lookups;
 import dev.quorate.shell.completion.NameSource;
+import dev.quorate.shell.completion.QuerySource;
 import dev.quorate.shell.line.Binder;
 import dev.quorate.shell.run.DebugLog;
 import dev.quorate.shell.terminal.Fence;
@@ -43,7 +44,7 @@ record CompletionWiring(SharedServices shared, Supplier<Binder> binder, List<Fea
         return completion(new Lookups(shared.sessions(), shared.clock(), LONGEST_TAB));
     }
 
-    private LineCompletion completion(Lookups lookups) {
+    LineCompletion completion(Lookups lookups) {
         Map<CompletionKind, Supplier<List<String>>> names = new HashMap<>();
         features.forEach(feature -> names.putAll(feature.names()));
         Supplier<List<String>> membersInFiles = names.getOrDefault(CompletionKind.HOST, List::of);
@@ -51,6 +52,10 @@ record CompletionWiring(SharedServices shared, Supplier<Binder> binder, List<Fea
                 new ClusterSources(shared.sessions(), shared.connections(), shared.contexts(), lookups, membersInFiles)
                         .all());
         names.forEach((kind, known) -> sources.add(source(kind, known)));
+        for (Feature feature : features) {
+            feature.nameQueries()
+                    .forEach((kind, query) -> sources.add(new QuerySource(kind, query, shared.connections(), lookups)));
+        }
         return new LineCompletion(binder.get(), sources);
     }
 

@@ -16,12 +16,16 @@ public final class Catalogs {
     private Catalogs() {}
 
     public static CommandCatalog real(Path home) {
+        try (var program = wiring(home)) {
+            return program.console().catalog();
+        }
+    }
+
+    static QuorateWiring wiring(Path home) {
         var nothing = new ByteArrayInputStream(new byte[0]);
         var streams = new Streams(
                 nothing, new ByteArrayOutputStream(), line -> {}, Surface.PIPE, new StreamQuestions(nothing, false));
         var launch = new ProgramStart(List.of(), Map.of("QUORATE_HOME", home.toString()), streams, false);
-        try (var program = QuorateWiring.of(launch)) {
-            return program.console().catalog();
-        }
+        return QuorateWiring.of(launch);
     }
 }

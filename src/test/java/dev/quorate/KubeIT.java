@@ -6,12 +6,21 @@ import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.PutRequest;
 import dev.quorate.etcd.grpc.JetcdClients;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kube.KubeFeature;
 import dev.quorate.kube.value.KubeSamples;
 import dev.quorate.output.RawText;
+import dev.quorate.session.Session;
+import dev.quorate.shell.completion.Lookups;
+import dev.quorate.shell.completion.Proposal;
+import dev.quorate.shell.completion.TypedLine;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -121,6 +130,35 @@ class KubeIT {
         assertThat(found.output()).matches("192.0.2.10, , stale: no lease, never expires\n192.0.2.11, \\d+s, live\n");
         assertThat(found.error().getLast()).endsWith(": del /registry/masterleases/192.0.2.10");
         assertThat(found.status()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kube ls nod, nodes",
+        "kube get widg, widgets.example.com/",
+        "kube get po/, po/web",
+        "kube get -n shop svc w, web",
+        "kube get -n other pods/, ''",
+        "kube get pods/web -n s, shop",
+        "kube get pods/none -n s, ''",
+        "every 1s kube ls pods --namespace=, --namespace=shop"
+    })
+    void completesResourcesObjectsAndNamespaces(String line, String expected) {
+        assertThat(String.join(" ", proposals(line))).isEqualTo(expected);
+    }
+
+    private List<String> proposals(String line) {
+        try (QuorateWiring wiring = Catalogs.wiring(home)) {
+            SharedServices shared = wiring.shared();
+            shared.sessions().change(new Session(Optional.empty(), etcd.settings(), Session.Options.DEFAULT));
+            return new CompletionWiring(shared, wiring.console()::binder, List.of(new KubeFeature(shared)))
+                            .completion(new Lookups(shared.sessions(), shared.clock(), Duration.ofMinutes(1)))
+                            .propose(TypedLine.of(line).orElseThrow())
+                            .list()
+                            .stream()
+                            .map(Proposal::value)
+                            .toList();
+        }
     }
 
     private Program.Result run(String line) {

@@ -21,5 +21,8 @@ public enum CompletionKind {
     CERTIFICATE,
     SNAPSHOT,
     SETTING,
+    KUBE_RESOURCE,
+    KUBE_OBJECT,
+    KUBE_NAMESPACE,
     COMMAND
 }

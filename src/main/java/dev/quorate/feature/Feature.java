@@ -22,4 +22,9 @@ public interface Feature {
     default Map<CompletionKind, Supplier<List<String>>> names() {
         return Map.of();
     }
+
+    /** Like {@link #names}, for names that are stored in the cluster. */
+    default Map<CompletionKind, NameQuery> nameQueries() {
+        return Map.of();
+    }
 }

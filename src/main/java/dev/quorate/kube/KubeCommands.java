@@ -21,19 +21,25 @@ import java.util.Optional;
 /** {@code kube ls|get|masterleases}. */
 final class KubeCommands implements CommandGroup {
     private static final Argument<Optional<String>> RESOURCE = Argument.optional(
-            "resource", ValueTypes.TEXT, "a resource as kubectl names it: pods, deploy, widgets.example.com");
-    private static final Argument<String> OBJECT =
-            Argument.required("resource/name", ValueTypes.TEXT, "the object, such as pods/web");
-    private static final Argument<Optional<String>> NAME =
-            Argument.optional("name", ValueTypes.TEXT, "its name, if only the resource is given before it");
-    private static final Flag<Optional<String>> NAMESPACE = Flag.optional(
-                    "namespace", ValueTypes.TEXT.named("name"), "namespace of the objects")
+            "resource",
+            ValueTypes.TEXT.completing(CompletionKind.KUBE_RESOURCE),
+            "a resource as kubectl names it: pods, deploy, widgets.example.com");
+    private static final Argument<String> OBJECT = Argument.required(
+            "resource/name", ValueTypes.TEXT.completing(CompletionKind.KUBE_OBJECT), "the object, such as pods/web");
+    private static final Argument<Optional<String>> NAME = Argument.optional(
+            "name",
+            ValueTypes.TEXT.completing(CompletionKind.KUBE_OBJECT),
+            "its name, if only the resource is given before it");
+    static final Flag<Optional<String>> NAMESPACE = Flag.optional(
+                    "namespace",
+                    ValueTypes.TEXT.named("name").completing(CompletionKind.KUBE_NAMESPACE),
+                    "namespace of the objects")
             .shortName('n');
     private static final Flag<Boolean> ALL = Flag.bool(
                     "all-namespaces", "the default; accepted because kubectl needs it")
             .shortName('A')
             .hide();
-    private static final Flag<String> PREFIX = Flag.value(
+    static final Flag<String> PREFIX = Flag.value(
             "etcd-prefix", ValueTypes.KEY.named("prefix"), KubeValue.REGISTRY, "the API server's --etcd-prefix");
     private static final Flag<Long> REVISION = Flag.value(
             "rev",
@@ -98,9 +104,8 @@ final class KubeCommands implements CommandGroup {
     }
 
     private KubeRegistry registry(Invocation line) {
-        String prefix = line.get(PREFIX);
-        return new KubeRegistry(
-                connections.client().keys(), prefix.endsWith("/") ? prefix : prefix + "/", line.get(REVISION));
+
+        return new KubeRegistry(connections.client().keys(), line.get(PREFIX), line.get(REVISION));
     }
 
     private void list(Invocation line) {

@@ -23,11 +23,15 @@ import java.util.stream.StreamSupport;
 /**
  * The keys of a Kubernetes cluster. They are read from one member, so that no quorum is needed.
  *
- * @param prefix of all keys, with a slash at its end
+ * @param prefix of all keys; a slash is added to its end if there is none
  * @param revision to read at, 0 for the newest
  */
 record KubeRegistry(Keys keys, String prefix, long revision) {
     private static final int NAMESPACES_NAMED = 5;
+
+    KubeRegistry {
+        prefix = prefix.endsWith("/") ? prefix : prefix + "/";
+    }
 
     /** @param namespace empty for an object that belongs to none */
     record ObjectName(String namespace, String name) {}
@@ -35,6 +39,13 @@ record KubeRegistry(Keys keys, String prefix, long revision) {
     /** Every key whose name continues with {@code path} after the prefix. The caller closes the result. */
     RangePages below(String path) {
         return keys.pages(request(range(path)));
+    }
+
+    /** The names of the first {@code most} objects whose keys continue with {@code path}. No values are read. */
+    List<ObjectName> namesBelow(String path, int most) {
+        return keys.range(request(range(path)).withLimit(most).withKeysOnly(true)).keyValues().stream()
+                .map(this::nameOf)
+                .toList();
     }
 
     KubeResource resourceOf(KeyValue stored) {
@@ -83,7 +94,7 @@ record KubeRegistry(Keys keys, String prefix, long revision) {
     }
 
     /** Reads one key of each resource. */
-    private List<KubeResource> resources() {
+    List<KubeResource> resources() {
         requireAny();
         Set<KubeResource> found = new LinkedHashSet<>();
         Optional<KeyValue> next = first(range(""));

@@ -1,6 +1,7 @@
 package dev.quorate.shell.completion;
 
 import dev.quorate.command.CompletionKind;
+import dev.quorate.command.TypedWords;
 
 /** Proposes words of one kind. */
 public interface CompletionSource {
@@ -16,8 +17,8 @@ public interface CompletionSource {
     /** Starts in the background what the first proposal would otherwise wait for. Called at every prompt. */
     default void prepare() {}
 
-    /** Like {@link #propose(String)}, for a word that follows the argument {@code before}. */
-    default Proposals proposeAfter(String before, String typed) {
+    /** Like {@link #propose(String)}, for a word that depends on those {@code before} it. */
+    default Proposals proposeAfter(TypedWords before, String typed) {
         return propose(typed);
     }
 }

@@ -4,13 +4,10 @@ import dev.quorate.command.CompletionKind;
 import dev.quorate.command.Flag;
 import dev.quorate.command.ValueType;
 import dev.quorate.session.NamedMembers;
-import dev.quorate.shell.line.BindException;
 import dev.quorate.shell.line.Binder;
 import dev.quorate.shell.line.CommandNode;
 import dev.quorate.shell.line.Expectation;
 import dev.quorate.shell.line.GlobalOptions;
-import dev.quorate.shell.line.SourceText;
-import dev.quorate.shell.line.Word;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -40,7 +37,7 @@ public final class LineCompletion {
         }
         Expectation expected = binder.expect(line.before(), line.typed());
         if (expected.valueOf().isPresent()) {
-            return values(expected.valueOf().get(), line.typed(), expected.prefix());
+            return values(expected.valueOf().get(), line, expected.prefix());
         }
         boolean flagsMayFollow = !expected.flags().isEmpty();
         if (line.typed().startsWith("-") && flagsMayFollow) {
@@ -48,7 +45,7 @@ public final class LineCompletion {
         }
         List<Proposal> found = new ArrayList<>(commandWords(expected.commandWords()));
         Proposals words = expected.argument()
-                .map(argument -> argument(argument.type(), line))
+                .map(argument -> words(argument.type(), line, line.typed()))
                 .map(proposals -> flagsMayFollow ? withoutFlags(proposals) : proposals)
                 .orElse(Proposals.NONE);
         found.addAll(words.list());
@@ -58,22 +55,6 @@ public final class LineCompletion {
                     : Proposals.all(ownFlags(expected));
         }
         return words.with(found).startingWith(line.typed());
-    }
-
-    private Proposals argument(ValueType<?> type, TypedLine line) {
-        CompletionSource source = sources.get(type.completes());
-        if (source == null || type.completes() != CompletionKind.VALUE) {
-            return words(type, line.typed());
-        }
-        try {
-            List<Word> before =
-                    binder.bind(SourceText.NONE.saying(line.before())).positionals();
-            return before.isEmpty()
-                    ? Proposals.NONE
-                    : source.proposeAfter(before.getLast().text(), line.typed());
-        } catch (BindException _) {
-            return Proposals.NONE;
-        }
     }
 
     private static List<Proposal> commandWords(Collection<CommandNode> nodes) {
@@ -114,8 +95,8 @@ public final class LineCompletion {
         return proposals.only(value -> !value.startsWith("-"));
     }
 
-    private Proposals values(Flag<?> flag, String typed, String prefix) {
-        String value = typed.substring(prefix.length());
+    private Proposals values(Flag<?> flag, TypedLine line, String prefix) {
+        String value = line.typed().substring(prefix.length());
         String list = prefix;
         int comma = value.lastIndexOf(',');
         if (flag.repeats() && comma >= 0) {
@@ -124,7 +105,7 @@ public final class LineCompletion {
         }
         String behind = list;
         List<String> there = List.of(behind.substring(prefix.length()).split(","));
-        Proposals words = flag.takesWord() ? words(flag.type(), value).without(there) : yesOrNo();
+        Proposals words = flag.takesWord() ? words(flag.type(), line, value).without(there) : yesOrNo();
         if (flag == GlobalOptions.AT && !words.pending()) {
             words = words.and(Proposal.of(NamedMembers.ALL, "all members"));
         }
@@ -135,7 +116,7 @@ public final class LineCompletion {
         return Proposals.all(List.of(Proposal.of("true"), Proposal.of("false")));
     }
 
-    private Proposals words(ValueType<?> type, String typed) {
+    private Proposals words(ValueType<?> type, TypedLine line, String typed) {
         if (!type.choices().isEmpty()) {
             return Proposals.all(type.choices().stream().map(Proposal::of).toList());
         }
@@ -143,6 +124,6 @@ public final class LineCompletion {
             return Proposals.all(commandWords(binder.catalog().root().children()));
         }
         CompletionSource source = sources.get(type.completes());
-        return source == null ? Proposals.NONE : source.propose(typed);
+        return source == null ? Proposals.NONE : source.proposeAfter(binder.typed(line.before()), typed);
     }
 }

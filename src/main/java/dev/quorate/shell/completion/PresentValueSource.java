@@ -1,6 +1,7 @@
 package dev.quorate.shell.completion;
 
 import dev.quorate.command.CompletionKind;
+import dev.quorate.command.TypedWords;
 import dev.quorate.command.ValueFile;
 import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.KeyRange;
@@ -45,7 +46,11 @@ final class PresentValueSource implements CompletionSource {
     }
 
     @Override
-    public Proposals proposeAfter(String key, String typed) {
+    public Proposals proposeAfter(TypedWords before, String typed) {
+        if (before.arguments().isEmpty()) {
+            return propose(typed);
+        }
+        String key = before.arguments().getLast();
         if (ValueFile.isPath(typed) || sessions.standing().options().secrets().hides(key)) {
             return propose(typed);
         }

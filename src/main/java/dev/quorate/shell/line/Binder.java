@@ -5,6 +5,7 @@ import dev.quorate.command.BadValueException;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.Effect;
 import dev.quorate.command.Flag;
+import dev.quorate.command.TypedWords;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.session.SettingValues;
@@ -323,6 +324,16 @@ public final class Binder {
             return scan.inInnerLine() ? expect(scan.innerLine(), typed) : Expectation.of(scan, typed);
         } catch (BindException e) {
             return Expectation.nothing();
+        }
+    }
+
+    /** The arguments and own flags in {@code before}, the beginning of a line; none if the words are invalid. */
+    public TypedWords typed(List<Word> before) {
+        try {
+            Scan scan = new Scan(catalog.root()).all(before);
+            return scan.inInnerLine() ? typed(scan.innerLine()) : scan.typed();
+        } catch (BindException e) {
+            return TypedWords.NONE;
         }
     }
 }

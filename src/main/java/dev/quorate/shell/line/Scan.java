@@ -3,8 +3,11 @@ package dev.quorate.shell.line;
 import dev.quorate.command.Argument;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.Flag;
+import dev.quorate.command.TypedWords;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +66,14 @@ public final class Scan {
 
     public List<Given> given() {
         return given;
+    }
+
+    TypedWords typed() {
+        Map<Flag<?>, String> flags = new LinkedHashMap<>();
+        given.stream()
+                .filter(one -> !GlobalOptions.ALL.contains(one.flag()))
+                .forEach(one -> flags.put(one.flag(), one.value()));
+        return new TypedWords(positionals.stream().map(Word::text).toList(), flags);
     }
 
     public List<String> wordsAfterDashes() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Catalogs;
 import dev.quorate.command.CompletionKind;
+import dev.quorate.command.TypedWords;
 import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.Keys;
@@ -24,6 +25,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -117,9 +119,11 @@ class ClusterSourcesIT {
                         .list())
                 .allMatch(flag -> flag.value().startsWith("--"));
         keys.put(PutRequest.of(Bytes.of("/registry/services/y"), Bytes.of("password=hunter2")));
-        assertThat(source.proposeAfter("/registry/services/y", "").list()).isEmpty();
-        assertThat(source.proposeAfter("/registry/services/token", "").list()).isEmpty();
-        assertThat(source.proposeAfter("/registry/poddisruptionbudgets/x", "").list())
+        assertThat(source.proposeAfter(key("/registry/services/y"), "").list()).isEmpty();
+        assertThat(source.proposeAfter(key("/registry/services/token"), "").list())
+                .isEmpty();
+        assertThat(source.proposeAfter(key("/registry/poddisruptionbudgets/x"), "")
+                        .list())
                 .isEmpty();
     }
 
@@ -161,5 +165,9 @@ class ClusterSourcesIT {
                 .filter(source -> source.kind() == kind)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static TypedWords key(String key) {
+        return new TypedWords(List.of(key), Map.of());
     }
 }

@@ -1,0 +1,19 @@
+package dev.quorate.feature;
+
+import dev.quorate.command.TypedWords;
+import dev.quorate.etcd.EtcdClient;
+import java.util.List;
+
+/** Asks a cluster for the names that complete a word. It runs in the background, and may fail. */
+@FunctionalInterface
+public interface NameQuery {
+
+    /**
+     * @param names one that ends with a slash is only the beginning of a word
+     * @param all false if the search was cut short
+     */
+    record Names(List<String> names, boolean all) {}
+
+    /** Names that do not begin with {@code typed} are ignored. */
+    Names find(EtcdClient client, TypedWords before, String typed);
+}
