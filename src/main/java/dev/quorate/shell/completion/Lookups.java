@@ -79,7 +79,7 @@ public final class Lookups {
                 found = question.ask(this::found);
             } catch (Exception e) {
                 // The command reports why a cluster does not answer; completion does not.
-                found = new Proposals(known().list(), known().list().isEmpty());
+                found = known().list().isEmpty() ? Proposals.NONE : known();
             } finally {
                 done.countDown();
             }
@@ -94,7 +94,7 @@ public final class Lookups {
 
         Proposals known() {
             Proposals now = found;
-            return now.pending() && !before.list().isEmpty() ? new Proposals(before.list(), false) : now;
+            return now.pending() && !before.list().isEmpty() ? new Proposals(before.list(), false, false, true) : now;
         }
 
         /** Waits until the answer is complete, or until {@code patience} has passed since the query began. */

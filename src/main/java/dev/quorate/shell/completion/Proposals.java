@@ -10,20 +10,21 @@ import java.util.function.UnaryOperator;
  *
  * @param all false if there are, or may be, more than those in the list
  * @param pending whether the search is still running and has found nothing so far
+ * @param stale whether they are from an earlier search, because the cluster has not answered this one
  */
-public record Proposals(List<Proposal> list, boolean all, boolean pending) {
+public record Proposals(List<Proposal> list, boolean all, boolean pending, boolean stale) {
 
     public static final Proposals NONE = new Proposals(List.of(), true);
 
     /** Nothing yet. */
-    static final Proposals PENDING = new Proposals(List.of(), false, true);
+    static final Proposals PENDING = new Proposals(List.of(), false, true, false);
 
     public Proposals {
         list = List.copyOf(list);
     }
 
     public Proposals(List<Proposal> list, boolean all) {
-        this(list, all, false);
+        this(list, all, false, false);
     }
 
     public static Proposals all(List<Proposal> list) {
@@ -32,7 +33,7 @@ public record Proposals(List<Proposal> list, boolean all, boolean pending) {
 
     /** The same, with another list. */
     Proposals with(List<Proposal> other) {
-        return new Proposals(other, all, pending);
+        return new Proposals(other, all, pending, stale);
     }
 
     Proposals and(Proposal one) {

@@ -40,7 +40,7 @@ final class TabCompleter implements Completer {
             candidates.add(candidate(proposal, directory, order++));
         }
         if (!proposals.all() && !candidates.isEmpty()) {
-            candidates.add(more(line.word(), order));
+            candidates.add(more(line.word(), proposals.stale(), order));
         }
     }
 
@@ -63,10 +63,10 @@ final class TabCompleter implements Completer {
     }
 
     /**
-     * Shows that there are more proposals. This entry also stops the reader from inserting a beginning that only the listed
+     * Shows that there are more proposals, or newer ones. This entry also stops the reader from inserting a beginning that only the listed
      * ones share.
      */
-    private Candidate more(String typed, int order) {
-        return new Candidate(typed, look.choose("…", "..."), null, null, null, null, false, order);
+    private Candidate more(String typed, boolean stale, int order) {
+        return new Candidate(typed, stale ? "(stale)" : look.choose("…", "..."), null, null, null, null, false, order);
     }
 }

@@ -125,6 +125,7 @@ class LookupsTest {
 
         assertThat(found.list()).isEqualTo(ANSWER.list());
         assertThat(found.all()).isFalse();
+        assertThat(found.stale()).isTrue();
     }
 
     @Test
