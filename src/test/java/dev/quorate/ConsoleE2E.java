@@ -147,6 +147,36 @@ class ConsoleE2E {
 
     @Test
     @Order(8)
+    void topFitsEightyColumnsFollowsAResizeAndLeavesTheScreenAsItWas() throws Exception {
+        String wide = headings(console.enter("top").await("h help"));
+
+        console.resize(80, 24);
+        console.await(
+                "fewer columns", screen -> headings(screen).endsWith(" CERT") && !wide.startsWith(headings(screen)));
+        console.resize(120, 30);
+        console.await("more columns", screen -> headings(screen).length() > 80);
+
+        assertThat(console.type("q").awaitCursorLine(prompt).text()).isEqualTo(prompt + " top\n" + prompt);
+    }
+
+    @Test
+    @Order(9)
+    void aLiveStatusAndAWatchInTheBackgroundSeeAWrite() throws Exception {
+        console.enter("watch -b live --rev 1").await("[1] started");
+        console.await("the prompt", screen -> screen.cursorLine().endsWith("jobs=1 ›"));
+        String before = console.enter("status --live").await("quorum: 1 of 1").text();
+        long revision = Long.parseLong(before.replaceFirst("(?s).*revision (\\d+);.*", "$1"));
+
+        etcdctl("put", "live", "seen");
+
+        console.await("revision " + (revision + 1) + ";");
+        console.type("q").await("the prompt", screen -> screen.cursorLine().endsWith("jobs=1 ›"));
+        console.enter("fg").await("PUT\nlive\nseen");
+        console.press(Key.CTRL_C).awaitCursorLine(prompt);
+    }
+
+    @Test
+    @Order(10)
     void exitLeaves() throws Exception {
         console.enter("exit 3");
 
@@ -159,5 +189,12 @@ class ConsoleE2E {
         command.addAll(etcd.etcdctlFlags());
         command.addAll(List.of(words));
         Shell.run(etcd.directory(), command);
+    }
+
+    private static String headings(Screen top) {
+        return top.lines().stream()
+                .filter(line -> line.startsWith("NAME"))
+                .findFirst()
+                .orElse("");
     }
 }
