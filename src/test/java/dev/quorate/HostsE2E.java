@@ -136,6 +136,12 @@ class HostsE2E {
             assertThat(terminal.awaitExit()).isNotZero();
         }
 
+        try (TerminalDriver terminal =
+                console("on", "guest@" + hosts.address("etcd3"), "echo early; sleep 4730", "--yes")) {
+            terminal.await("early");
+            terminal.press(Key.CTRL_C);
+            assertThat(terminal.awaitExit()).isNotZero();
+        }
         assertThat(sleepers()).isEmpty();
     }
 

@@ -39,7 +39,7 @@ final class Exec {
         if (!command.onlyLooks() && !confirmed(command, hosts)) {
             return;
         }
-        if (hosts.size() == 1 && line.format() == OutputFormat.SIMPLE) {
+        if (hosts.size() == 1 && (line.format() == OutputFormat.SIMPLE || line.format() == OutputFormat.AUTO)) {
             stream(command, connections.apply(hosts.getFirst()));
         } else {
             runOnAll(command, hosts);
