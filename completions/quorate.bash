@@ -6,7 +6,7 @@ _quorate_at() { # what may stand at a place among the command words
     words=() also=() flags=() kinds=()
     case $1 in
     '')
-        words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host audit sandbox drill history help options version clear jobs fg stop completion wait assert record every explain export-as run exit)
+        words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host on audit sandbox drill history help options version clear jobs fg stop completion wait assert record every explain export-as run exit)
         also=(compact)
         flags=(--command --set --keep-going --echo --version)
         kinds=('--command=' '-c=' '--set=')
@@ -102,7 +102,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live')
         ;;
     watch)
-        flags=(--interactive --prefix --rev --prev-kv --progress-notify)
+        flags=(--interactive --prefix --rev --prev-kv --progress-notify --background)
         kinds=('--rev=' '*=live')
         ;;
     lease)
@@ -174,8 +174,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live')
         ;;
     'member replace')
-        flags=(--file --sudo-password-file --sudo-password-env --host --park --passphrase-file --passphrase-env)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--host=' '--passphrase-file=file' '--passphrase-env=' '1=live' '2=live')
+        flags=(--file --sudo-password-file --sudo-password-env --approve --host --park --passphrase-file --passphrase-env)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--host=' '--passphrase-file=file' '--passphrase-env=' '1=live' '2=live')
         ;;
     move-leader)
         kinds=('1=live')
@@ -281,20 +281,20 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'cluster up')
-        flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --passphrase-file --passphrase-env)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --passphrase-file --passphrase-env --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '--approve=' '1=live')
         ;;
     'cluster drift')
         flags=(--file --sudo-password-file --sudo-password-env --full)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'cluster restart')
-        flags=(--file --sudo-password-file --sudo-password-env --member --allow-outage --soak)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--soak=' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --member --allow-outage --soak --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--soak=' '--approve=' '1=live')
         ;;
     'cluster down')
-        flags=(--file --sudo-password-file --sudo-password-env --member --purge --last)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --member --purge --last --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--approve=' '1=live')
         ;;
     'cluster pause')
         flags=(--file --sudo-password-file --sudo-password-env)
@@ -309,24 +309,24 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'cluster grow')
-        flags=(--file --sudo-password-file --sudo-password-env --park --passphrase-file --passphrase-env)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '1=' '2=live')
+        flags=(--file --sudo-password-file --sudo-password-env --approve --park --passphrase-file --passphrase-env)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--passphrase-file=file' '--passphrase-env=' '1=' '2=live')
         ;;
     'cluster shrink')
-        flags=(--file --sudo-password-file --sudo-password-env --passphrase-file --passphrase-env)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '1=live' '2=live')
+        flags=(--file --sudo-password-file --sudo-password-env --approve --passphrase-file --passphrase-env)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--passphrase-file=file' '--passphrase-env=' '1=live' '2=live')
         ;;
     'cluster migrate')
-        flags=(--file --park --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '*=live')
+        flags=(--file --park --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '*=live')
         ;;
     'cluster upgrade')
-        flags=(--file --allow-outage --soak --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '1=' '2=live')
+        flags=(--file --allow-outage --soak --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=' '2=live')
         ;;
     'cluster downgrade')
-        flags=(--file --allow-outage --soak --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '1=' '2=live')
+        flags=(--file --allow-outage --soak --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=' '2=live')
         ;;
     'cluster quorum-table')
         flags=(--up-to)
@@ -340,6 +340,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--up-to=')
         ;;
     status)
+        flags=(--live)
         ;;
     recover)
         words=(member collect restore force-new-cluster auth certificates timeline)
@@ -348,28 +349,28 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'recover member')
-        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
+        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
         ;;
     'recover collect')
         flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env --to)
         kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
         ;;
     'recover restore')
-        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
         ;;
     'recover force-new-cluster')
-        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --in-place)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--in-place=live' '1=live')
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve --in-place)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--in-place=live' '1=live')
         ;;
     'recover auth')
         flags=(--file --passphrase-file --passphrase-env --new-password-file --new-password-env)
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--new-password-file=file' '--new-password-env=' '1=live')
         ;;
     'recover certificates')
-        flags=(--file --new-ca --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=(--file --new-ca --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     'recover timeline')
         flags=(--since --all --file)
@@ -592,7 +593,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--hosts=live' '--file=file' '--ssh-user=' '--identity=file' '--jump=' '--known-hosts=file' '--width=')
         ;;
     'host exec')
-        flags=(--sudo --sudo-password-file --sudo-password-env --hosts --file --ssh-user --identity --jump --known-hosts --accept-new --width)
+        flags=(--diff --rolling --sudo --sudo-password-file --sudo-password-env --hosts --file --ssh-user --identity --jump --known-hosts --accept-new --width)
         kinds=('--sudo-password-file=file' '--sudo-password-env=' '--hosts=live' '--file=file' '--ssh-user=' '--identity=file' '--jump=' '--known-hosts=file' '--width=' '*=')
         ;;
     'host logs')
@@ -606,6 +607,10 @@ _quorate_at() { # what may stand at a place among the command words
     'host copy-key')
         flags=(--public-key --hosts --file --ssh-user --identity --jump --known-hosts --accept-new --width)
         kinds=('--public-key=file' '--hosts=live' '--file=file' '--ssh-user=' '--identity=file' '--jump=' '--known-hosts=file' '--width=')
+        ;;
+    on)
+        flags=(--diff --rolling --sudo --sudo-password-file --sudo-password-env --file --ssh-user --identity --jump --known-hosts --accept-new --width)
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--file=file' '--ssh-user=' '--identity=file' '--jump=' '--known-hosts=file' '--width=' '1=live' '*=')
         ;;
     audit)
         words=(show verify)
