@@ -273,7 +273,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '1=:kubeadm environment aliases ansible ssh-config' '2=live')
         ;;
     'cluster adopt')
-        flags=(--host --hosts --unit --ssh-user --accept-new --file --force --print --sudo-password-file --sudo-password-env)
+        flags=(--host --hosts --copy-certificate --unit --ssh-user --accept-new --file --force --print --sudo-password-file --sudo-password-env)
         kinds=('--host=live' '--hosts=' '--unit=' '--ssh-user=' '--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=')
         ;;
     'cluster plan')

@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster on real hosts is rescued by an operator who has no cluster file. */
 @Timeout(600)
@@ -25,9 +30,7 @@ class RecoverE2E {
             TestHosts hosts = built.hosts();
             built.up(HostedCluster.etcd(EtcdBinaries.V3_5).replace("[etcd]", "[etcd, etcdctl]"));
             built.run("put kept 1");
-            new BuiltProgram(stranger)
-                    .sshConfig("Host *\n  User root\n  IdentityFile %s\n  UserKnownHostsFile %s\n"
-                            .formatted(hosts.key(), hosts.knownHosts()));
+            allowSsh(hosts);
             HostedCluster found = new HostedCluster(stranger, hosts, 3);
             String assess = "recover --hosts " + built.address(2);
             assertThat(found.run(assess).output()).contains("etcd: healthy", "etcd1", "etcd3");
@@ -52,6 +55,91 @@ class RecoverE2E {
             assertThat(found.run("member list").output().lines()).hasSize(2).allMatch(line -> line.endsWith("false"));
             assertThat(hosts.run("etcd1", "sh", "-c", "systemctl cat etcd; ls -R /run/systemd/system; ls /run"))
                     .doesNotContain("force-new-cluster");
+        }
+    }
+
+    @Test
+    void repairsAHandMadeClusterWithoutTlsAndKeepsItsUrls() throws Exception {
+        try (HostedCluster cluster = rescued("plain")) {
+            assertThat(cluster.run("member list").output()).contains("http://").doesNotContain("https://");
+            assertThat(cluster.hosts()
+                            .run("etcd1", "/usr/local/bin/etcdctl", "--endpoints=127.0.0.1:4001", "get", "kept"))
+                    .contains("kept");
+            assertThat(cluster.console().run("cluster", "lint").output()).contains("the peer port is unencrypted");
+            assertThat(cluster.refused("pki rotate-ca --yes")).contains("use no certificates");
+            assertThat(cluster.run("cluster plan").output()).doesNotContain("restart member");
+            cluster.run("cluster drift");
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "auto", "kubeadm"})
+    void everyRepairWorksOnAHandMadeCluster(String form) throws Exception {
+        try (HostedCluster cluster = rescued(form)) {
+            Path snapshot = stranger.resolve("saved.db");
+            List.of(
+                            "snapshot save " + snapshot,
+                            "del kept",
+                            "recover restore " + snapshot,
+                            "recover member infra3",
+                            "cluster restart --soak 0s",
+                            "snapshot schedule")
+                    .forEach(line -> cluster.run(line + " --yes"));
+
+            assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");
+            assertThat(cluster.run("recover").output()).contains("etcd: healthy");
+        }
+    }
+
+    /** A cluster that was made by hand, has lost two of three disks, and was repaired as {@code recover} advised. */
+    private HostedCluster rescued(String form) throws Exception {
+        HostedCluster cluster = HostedCluster.onFreshHosts(stranger, 3);
+        TestHosts hosts = cluster.hosts();
+        AdoptE2E.madeByHand(builder, hosts, form, EtcdBinaries.V3_5);
+        allowSsh(hosts);
+        String login = form.equals("kubeadm") ? "--cacert ca.crt --cert peer.crt --key peer.key" : "";
+        hosts.run("etcd2", "sh", "-c", "cd /etc/kubernetes/pki/etcd; /usr/local/bin/etcdctl put kept 1 " + login);
+        List.of("etcd1", "etcd3")
+                .forEach(lost -> hosts.run(lost, "sh", "-c", "systemctl disable --now etcd && rm -r /var/lib/etcd/*"));
+
+        cluster.run(advice(cluster, "recover", "--hosts", cluster.address(1)));
+        cluster.run(advice(cluster, "recover") + " --yes");
+
+        assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");
+        return cluster;
+    }
+
+    private static String advice(HostedCluster cluster, String... line) {
+        String output = cluster.console().run(line).output();
+        assertThat(output).contains("quorum lost");
+        return output.lines()
+                .filter(each -> each.startsWith("do: "))
+                .findFirst()
+                .orElseThrow()
+                .substring("do: ".length());
+    }
+
+    private void allowSsh(TestHosts hosts) throws IOException {
+        new BuiltProgram(stranger)
+                .sshConfig("Host *\n  User root\n  IdentityFile %s\n  UserKnownHostsFile %s\n"
+                        .formatted(hosts.key(), hosts.knownHosts()));
+    }
+
+    @Test
+    @Tag("long")
+    void turnsTlsOnOnlyByARestore() throws Exception {
+        try (HostedCluster cluster = rescued("plain")) {
+            Path file = stranger.resolve("quorate/clusters/etcd/cluster.yaml");
+            Files.writeString(
+                    file,
+                    Files.readString(file).replace("clients: none, peers: none", "clients: mutual, peers: mutual"));
+
+            assertThat(cluster.refused("cluster up --yes")).contains("one member at a time");
+            cluster.run("snapshot save " + stranger.resolve("saved.db"));
+            cluster.run("recover restore --yes " + stranger.resolve("saved.db"));
+
+            assertThat(cluster.run("member list").output()).contains("https://").doesNotContain("http://");
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.RollingChange;
 import dev.quorate.provision.step.member.RestartRules;
+import dev.quorate.spec.ClusterCertificates;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -31,6 +32,7 @@ public record AuthorityFeature(SharedServices shared) implements Feature {
 
     private void install(Invocation line) throws Exception {
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
+        new ClusterCertificates(choice.current().spec()).requireUsed();
         RollingChange.requireNone(shared.operations(), choice.current());
         InstallCertificates install = new InstallCertificates(RestartRules.USUAL);
         new IssueForAdopted(install.name(), shared, shared.passphrases().once(line))

@@ -11,6 +11,7 @@ import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.PlanHash;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
+import dev.quorate.spec.ClusterCertificates;
 import java.util.List;
 
 /** {@code recover certificates}. */
@@ -55,6 +56,7 @@ final class CertificateRecoveryCommands implements CommandGroup {
 
     private void recover(Invocation line) throws Exception {
         KnownCluster cluster = choice.cluster(line);
+        new ClusterCertificates(cluster.spec()).requireUsed();
         var recovery =
                 new RecoverCertificates(line.get(NEW_CA), shared.passphrases().once(line), shared.clock());
         recovery.requireSigner(cluster);

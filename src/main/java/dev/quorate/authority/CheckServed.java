@@ -58,7 +58,7 @@ record CheckServed(NodeLayout layout, Path store, Polling patience) implements S
                         + e.failure().what());
             }
         }
-        return StepState.done(silent.isEmpty() ? "both ports show the new certificates" : "", silent);
+        return StepState.done(silent.isEmpty() ? "its ports show the new certificates" : "", silent);
     }
 
     @Override
@@ -75,10 +75,16 @@ record CheckServed(NodeLayout layout, Path store, Polling patience) implements S
     private List<Port> ports() {
         ClusterCertificates certificates = new ClusterCertificates(layout.spec());
         Ports ports = layout.spec().configuration().ports();
-        return List.of(
-                new Port(
-                        "client", endpoint(ports.client()), stored(certificates, certificates.server(layout.member()))),
-                new Port("peer", endpoint(ports.peer()), stored(certificates, certificates.peer(layout.member()))));
+        List<Port> secured = new ArrayList<>();
+        if (layout.spec().tls().clients().needsCertificate()) {
+            secured.add(new Port(
+                    "client", endpoint(ports.client()), stored(certificates, certificates.server(layout.member()))));
+        }
+        if (layout.spec().tls().peers().needsCertificate()) {
+            secured.add(
+                    new Port("peer", endpoint(ports.peer()), stored(certificates, certificates.peer(layout.member()))));
+        }
+        return secured;
     }
 
     private Endpoint endpoint(int port) {

@@ -20,6 +20,7 @@ import dev.quorate.operation.RollingFlags;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.pki.store.AuthorityRotation;
+import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.x509.PassphraseSource;
 import java.util.List;
 
@@ -74,6 +75,7 @@ final class RotationCommands implements CommandGroup {
     }
 
     void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+        new ClusterCertificates(cluster.spec()).requireUsed();
         AuthorityRotation rotation = new AuthorityRotation(cluster.pki(shared.clock()), shared.clock());
         requirePossible(rotation, order);
         new IssueForAdopted(order.title(), shared, shared.passphrases().once(line)).runIfNeeded(line, cluster);

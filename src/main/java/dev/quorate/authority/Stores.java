@@ -6,6 +6,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Sessions;
+import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.file.ClusterFile;
 import dev.quorate.x509.Certificate;
@@ -33,7 +34,19 @@ final class Stores {
         this.clock = clock;
     }
 
+    /** @throws OperatorException if it is that of a cluster that has none and needs none */
     PkiStore of(Values line) {
+        PkiStore store = at(line);
+        if (!Files.exists(store.directory())) {
+            keptFile(line)
+                    .map(ClusterFile::read)
+                    .filter(file -> file.faults().isEmpty())
+                    .ifPresent(file -> new ClusterCertificates(file.spec()).requireUsed());
+        }
+        return store;
+    }
+
+    private PkiStore at(Values line) {
         return PkiStore.at(
                 line.get(PkiFlags.DIRECTORY).orElseGet(this::ofCluster).toAbsolutePath(), clock);
     }
@@ -55,7 +68,7 @@ final class Stores {
     List<Certificate> authorities(Values line) {
         boolean meant =
                 line.given(PkiFlags.DIRECTORY) || sessions.current().cluster().isPresent();
-        return meant && of(line).hasAuthority() ? PemFiles.certificates(of(line).authorityFile()) : List.of();
+        return meant && at(line).hasAuthority() ? PemFiles.certificates(at(line).authorityFile()) : List.of();
     }
 
     private Path ofCluster() {
@@ -70,9 +83,11 @@ final class Stores {
 
     /** The cluster file in {@code --file}, else that of the current cluster, if there is one. */
     Optional<ClusterSpec> clusterSpec(Values line) {
-        return line.get(PkiFlags.CLUSTER_FILE)
-                .or(() -> kept(line).map(kept -> kept.resolve(ClusterFile.NAME)).filter(Files::exists))
-                .map(ClusterFile::load);
+        return line.get(PkiFlags.CLUSTER_FILE).or(() -> keptFile(line)).map(ClusterFile::load);
+    }
+
+    private Optional<Path> keptFile(Values line) {
+        return kept(line).map(kept -> kept.resolve(ClusterFile.NAME)).filter(Files::exists);
     }
 
     /** The members' configurations in the folder of the current cluster, which has them if the members run on this machine. */

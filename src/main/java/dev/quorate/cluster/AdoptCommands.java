@@ -7,6 +7,8 @@ import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.etcd.Endpoint;
+import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.operation.ClientSettings;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterHome;
 import dev.quorate.operation.ClusterHosts;
@@ -19,13 +21,16 @@ import dev.quorate.session.Connections;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.MemberUrls;
+import dev.quorate.spec.TlsMode;
 import dev.quorate.spec.file.ClusterFile;
 import dev.quorate.spec.file.ClusterFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /** {@code cluster adopt}. */
 public final class AdoptCommands implements CommandGroup {
@@ -43,15 +48,23 @@ public final class AdoptCommands implements CommandGroup {
     static final Flag<Boolean> ACCEPT_NEW =
             Flag.bool("accept-new", "accepts and remembers unknown host keys without asking");
 
+    private static final Flag<Boolean> COPY =
+            Flag.bool("copy-certificate", "with --hosts: copies a member's certificate and key here, to connect with");
+
+    private final ClusterHosts hosts;
     private final QuorateHome home;
-    private final BiConsumer<String, List<Endpoint>> saving;
+    private final BiConsumer<String, UnaryOperator<EtcdSettings>> saving;
     private final Adopting adopting;
     private final NewCluster newCluster;
 
-    /** @param saving saves the session's connection under the name of the cluster, with other endpoints if any are given */
+    /** @param saving saves the session's connection under the name of the cluster, with a change made to it */
     public AdoptCommands(
-            QuorateHome home, Connections connections, ClusterHosts hosts, BiConsumer<String, List<Endpoint>> saving) {
+            QuorateHome home,
+            Connections connections,
+            ClusterHosts hosts,
+            BiConsumer<String, UnaryOperator<EtcdSettings>> saving) {
         this.home = home;
+        this.hosts = hosts;
         this.saving = saving;
         this.adopting = new Adopting(connections, hosts);
         this.newCluster = new NewCluster(new ClusterFiles(home.clusters()), RandomToken::next);
@@ -66,6 +79,7 @@ public final class AdoptCommands implements CommandGroup {
                 .flags(
                         HOSTS,
                         ADDRESSES,
+                        COPY,
                         UNIT,
                         ClusterFlags.SSH_USER,
                         ACCEPT_NEW,
@@ -85,7 +99,10 @@ public final class AdoptCommands implements CommandGroup {
         if (!line.get(ClusterFlags.PRINT) && !line.dryRun()) {
             remember(adoption.spec());
             saveConnection(line, adoption.spec());
-            line.note("next: cluster lint " + name + ", then cluster drift " + name);
+            line.note(
+                    line.get(ADDRESSES).isEmpty()
+                            ? "next: cluster lint " + name + ", then cluster drift " + name
+                            : "next: recover " + name);
         }
     }
 
@@ -99,13 +116,28 @@ public final class AdoptCommands implements CommandGroup {
         }
     }
 
-    private void saveConnection(Invocation line, ClusterSpec spec) {
-        boolean asked = line.get(ADDRESSES).isEmpty();
-        saving.accept(spec.name(), asked ? List.of() : endpoints(spec));
-        if (!asked) {
-            line.note(
-                    "the connection was not tried: unless you gave --cacert, --cert and --key of a client, run this again with them and --force");
+    private void saveConnection(Invocation line, ClusterSpec spec) throws IOException, InterruptedException {
+        if (line.get(ADDRESSES).isEmpty()) {
+            saving.accept(spec.name(), UnaryOperator.identity());
+            return;
         }
+        Optional<EtcdSettings.Tls> tls = tls(line, spec);
+        saving.accept(spec.name(), given -> given.withEndpoints(endpoints(spec)).withTls(tls.orElse(given.tls())));
+        if (tls.isEmpty()) {
+            line.note(
+                    "the connection was not tried: unless you gave --cacert, --cert and --key of a client, run this again with --force and with them or --copy-certificate");
+        }
+    }
+
+    /** How to connect to a cluster that was found by SSH; empty to use the files of the session. */
+    private Optional<EtcdSettings.Tls> tls(Invocation line, ClusterSpec spec) throws IOException, InterruptedException {
+        if (spec.tls().clients() != TlsMode.MUTUAL || !line.get(COPY)) {
+            return ClientSettings.withoutFiles(spec);
+        }
+        Path directory = home.cluster(spec.name());
+        EtcdSettings.Tls copied = new MemberLogin(spec, directory).copy(hosts, line.get(ADDRESSES));
+        line.note("copied the certificate and key of a member to " + directory);
+        return Optional.of(copied);
     }
 
     private static List<Endpoint> endpoints(ClusterSpec spec) {

@@ -3,7 +3,6 @@ package dev.quorate.cluster;
 import dev.quorate.cluster.lint.SystemResolver;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CompletionKind;
-import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Commands for whole clusters: their files, their state, and changes to them.
@@ -65,9 +65,9 @@ public record ClusterFeature(
                 this::saveConnection);
     }
 
-    private void saveConnection(String name, List<Endpoint> others) {
+    private void saveConnection(String name, UnaryOperator<EtcdSettings> change) {
         EtcdSettings settings = shared.sessions().current().etcd();
-        shared.clusterContexts().use(name, others.isEmpty() ? settings : settings.withEndpoints(others));
+        shared.clusterContexts().use(name, change.apply(settings));
     }
 
     @Override

@@ -131,7 +131,8 @@ final class ClusterHelp {
         read. Differences between members and problems are reported. The connection is saved as a context with the \
         cluster's name.
 
-        With --hosts it needs only SSH to one host, so it also works if the cluster is down or hosts are gone.
+        With --hosts it needs only SSH to one host, so it also works if the cluster is down or hosts are gone. \
+        If you have no client certificate, --copy-certificate copies that of a member, with its key.
 
         Run cluster drift afterwards to check that the file matches the hosts. To renew the certificates, import \
         their CA with pki import.

@@ -35,7 +35,7 @@ final class ClusterOverview {
     }
 
     private static String caption(ClusterSpec spec) {
-        return "%s: etcd %s in %s, configured by %s, unit %s as %s, data in %s; certificates: %s in %s"
+        return "%s: etcd %s in %s, configured by %s, unit %s as %s, data in %s; certificates: %s"
                 .formatted(
                         spec.name(),
                         spec.etcd().version(),
@@ -44,8 +44,10 @@ final class ClusterOverview {
                         spec.service().unit(),
                         spec.service().account().user(),
                         spec.configuration().dataDirectory(),
-                        word(spec.certificates().mode()),
-                        spec.certificates().directory());
+                        spec.tls().needsCertificates()
+                                ? word(spec.certificates().mode()) + " in "
+                                        + spec.certificates().directory()
+                                : "none");
     }
 
     private static String word(Enum<?> constant) {

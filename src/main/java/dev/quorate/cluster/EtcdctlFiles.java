@@ -7,40 +7,55 @@ import dev.quorate.remote.ShellCommand;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.MemberUrls;
 import dev.quorate.spec.NodeSpec;
-import java.nio.file.Path;
+import dev.quorate.spec.TlsMode;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
  * Shell files that let etcdctl find the cluster from any directory, as all paths are absolute.
  *
- * @param certificate the client certificate
+ * @param flags the values of etcdctl's flags for TLS, by name
  */
-record EtcdctlFiles(ClusterSpec spec, Path authority, Path certificate, Path key) {
+record EtcdctlFiles(ClusterSpec spec, Map<String, String> flags) {
 
     static EtcdctlFiles of(ClusterSpec spec, EtcdSettings.Tls tls) {
-        if (tls.caCertificate().isEmpty()
-                || tls.certificate().isEmpty()
-                || tls.key().isEmpty()) {
+        if (spec.tls().clients() == TlsMode.MUTUAL && tls.certificate().isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "cluster " + spec.name() + " has no client certificate",
                     "name one in certificates.clients");
         }
-        return new EtcdctlFiles(
-                spec,
-                tls.caCertificate().get().toAbsolutePath(),
-                tls.certificate().get().toAbsolutePath(),
-                tls.key().get().toAbsolutePath());
+        Map<String, String> flags = new LinkedHashMap<>();
+        tls.caCertificate()
+                .ifPresent(file -> flags.put("cacert", file.toAbsolutePath().toString()));
+        tls.certificate()
+                .ifPresent(file -> flags.put("cert", file.toAbsolutePath().toString()));
+        tls.key().ifPresent(file -> flags.put("key", file.toAbsolutePath().toString()));
+        if (tls.skipVerify()) {
+            flags.put("insecure-skip-tls-verify", "true");
+        }
+        return new EtcdctlFiles(spec, flags);
+    }
+
+    private static String variable(String flag) {
+        return "ETCDCTL_" + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    private String forEachFlag(BinaryOperator<String> text) {
+        return flags.entrySet().stream()
+                .map(flag -> text.apply(flag.getKey(), flag.getValue()))
+                .collect(Collectors.joining());
     }
 
     String environment() {
         return "# etcdctl for the cluster " + spec.name() + "; read it with: . FILE\n"
                 + "export ETCDCTL_API=3\n"
                 + export("ETCDCTL_ENDPOINTS", endpoints(spec.members()))
-                + export("ETCDCTL_CACERT", authority.toString())
-                + export("ETCDCTL_CERT", certificate.toString())
-                + export("ETCDCTL_KEY", key.toString());
+                + forEachFlag((flag, value) -> export(variable(flag), value));
     }
 
     private static String export(String name, String value) {
@@ -69,18 +84,14 @@ record EtcdctlFiles(ClusterSpec spec, Path authority, Path certificate, Path key
     private String function(String name, List<NodeSpec> members) {
         return """
                 %s() (
-                  unset ETCDCTL_ENDPOINTS ETCDCTL_CACERT ETCDCTL_CERT ETCDCTL_KEY
-                  ETCDCTL_API=3 etcdctl --endpoints=%s \\
-                    --cacert=%s \\
-                    --cert=%s \\
-                    --key=%s "$@"
+                  unset ETCDCTL_ENDPOINTS%s
+                  ETCDCTL_API=3 etcdctl --endpoints=%s%s "$@"
                 )
                 """.formatted(
                         name,
+                        forEachFlag((flag, _) -> " " + variable(flag)),
                         quoted(endpoints(members)),
-                        quoted(authority.toString()),
-                        quoted(certificate.toString()),
-                        quoted(key.toString()));
+                        forEachFlag((flag, value) -> " \\\n    --" + flag + "=" + quoted(value)));
     }
 
     private String endpoints(List<NodeSpec> members) {

@@ -13,9 +13,12 @@ final class KubeadmStanza {
 
     static String of(ClusterSpec spec) {
         MemberUrls urls = new MemberUrls(spec);
-        StringBuilder text = new StringBuilder("""
+        boolean secured = spec.tls().clients().needsCertificate();
+        String heading = """
                 # Of kubeadm's ClusterConfiguration. Copy the authority's certificate and a client's certificate and key
                 # to these places on each control plane node.
+                """;
+        StringBuilder text = new StringBuilder(secured ? heading : "").append("""
                 etcd:
                   external:
                     endpoints:
@@ -24,6 +27,9 @@ final class KubeadmStanza {
                 .forEach(member -> text.append("      - ")
                         .append(urls.advertiseClients(member))
                         .append('\n'));
+        if (!secured) {
+            return text.toString();
+        }
         return text + """
                     caFile: /etc/kubernetes/pki/etcd/ca.crt
                     certFile: /etc/kubernetes/pki/apiserver-etcd-client.crt

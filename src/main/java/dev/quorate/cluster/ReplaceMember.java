@@ -16,7 +16,7 @@ import dev.quorate.plan.Deferred;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
-import dev.quorate.provision.found.CompareCertificates;
+import dev.quorate.provision.found.CheckCertificates;
 import dev.quorate.provision.node.HostNeeds;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.step.host.CheckBinaries;
@@ -62,6 +62,7 @@ record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions opt
         if (cluster.reached().stream().noneMatch(layout -> layout.member().equals(member))) {
             return List.of(); // its host is reported
         }
+        cluster.cluster().requireSameTls();
         boolean leaves = JoinedMembers.of(cluster.home()).has(member.name());
         OperationContext joining = cluster.joining(cluster.layout(member, State.EXISTING));
         // check() has refused data that must not be moved aside
@@ -85,7 +86,7 @@ record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions opt
                         stages.parkFormerData()),
                 install(stages),
                 List.of(
-                        others.distributeCertificates(),
+                        others.distributeCertificates().onlyIf(!staying.keepsCertificates()),
                         others.recordInstallations(),
                         others.configureFirewalls(),
                         others.writeProfiles()),
@@ -109,8 +110,8 @@ record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions opt
         if (joining.spec().etcd().source() instanceof EtcdSpec.Source.Present) {
             checks.add(new CheckBinaries(layout.node()));
         }
-        if (joining.keepsCertificates()) {
-            checks.add(new CompareCertificates(layout, joining.tools().clock()));
+        if (joining.keepsCertificates() && joining.spec().tls().needsCertificates()) {
+            checks.add(new CheckCertificates(layout, joining.tools().clock()));
         }
         return new Stage("check host", Stage.Order.PARALLEL, checks);
     }
@@ -123,7 +124,7 @@ record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions opt
                 stages.createUsers(),
                 stages.admitUsers(),
                 stages.prepareDirectories(),
-                stages.distributeCertificates(),
+                stages.provideCertificates(),
                 stages.recordInstallations(),
                 stages.configureFirewalls(),
                 stages.writeProfiles(),

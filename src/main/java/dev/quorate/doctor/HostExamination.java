@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects what the checks need from the hosts of the session's cluster. Changes nothing. */
 record HostExamination(
@@ -108,10 +109,11 @@ record HostExamination(
     private static Map<Path, X509Certificate> certificates(NodeLayout layout) throws InterruptedException {
         ClusterCertificates paths = new ClusterCertificates(layout.spec());
         Map<Path, X509Certificate> found = new LinkedHashMap<>();
-        for (Path file : List.of(
-                paths.authority(),
-                paths.server(layout.member()).certificate(),
-                paths.peer(layout.member()).certificate())) {
+        List<Path> files = Stream.concat(
+                        paths.trusted().stream(),
+                        paths.served(layout.member()).stream().map(ClusterCertificates.Pair::certificate))
+                .toList();
+        for (Path file : files) {
             layout.host()
                     .files()
                     .present(file)

@@ -46,6 +46,10 @@ public record EtcdSettings(
         return new EtcdSettings(others, tls, credentials, timeouts, keepAlive, limits, readOnly);
     }
 
+    public EtcdSettings withTls(Tls other) {
+        return new EtcdSettings(endpoints, other, credentials, timeouts, keepAlive, limits, readOnly);
+    }
+
     public EtcdSettings withCredentials(Credentials known) {
         return new EtcdSettings(endpoints, tls, Optional.of(known), timeouts, keepAlive, limits, readOnly);
     }

@@ -74,16 +74,16 @@ public final class ConfigurationChecks {
     }
 
     private void clients(Findings findings) {
-        port(Setting.LISTEN_CLIENT_URLS, Setting.CERT_FILE, Setting.KEY_FILE, findings);
+        port(Setting.LISTEN_CLIENT_URLS, Setting.CERT_FILE, Setting.KEY_FILE, Setting.AUTO_TLS, findings);
     }
 
     private void peers(Findings findings) {
-        port(Setting.LISTEN_PEER_URLS, Setting.PEER_CERT_FILE, Setting.PEER_KEY_FILE, findings);
+        port(Setting.LISTEN_PEER_URLS, Setting.PEER_CERT_FILE, Setting.PEER_KEY_FILE, Setting.PEER_AUTO_TLS, findings);
     }
 
-    private void port(Setting urls, Setting certificate, Setting key, Findings findings) {
+    private void port(Setting urls, Setting certificate, Setting key, Setting auto, Findings findings) {
         for (String url : settings.list(urls)) {
-            if (new Endpoint(url).secure()) {
+            if (new Endpoint(url).secure() && !settings.get(auto).equals(Optional.of("true"))) {
                 require(certificate, url, findings);
                 require(key, url, findings);
             } else if (url.startsWith("http://")) {

@@ -44,6 +44,9 @@ public final class Setting implements Comparable<Setting> {
     public static final Setting PEER_KEY_FILE = known("peer-key-file");
     public static final Setting PEER_CLIENT_CERT_AUTH = known("peer-client-cert-auth");
     public static final Setting PEER_TRUSTED_CA_FILE = known("peer-trusted-ca-file");
+    public static final Setting AUTO_TLS = known("auto-tls");
+    public static final Setting PEER_AUTO_TLS = known("peer-auto-tls");
+    public static final Setting FORCE_NEW_CLUSTER = known("force-new-cluster");
     public static final Setting CIPHER_SUITES = known("cipher-suites");
     public static final Setting TLS_MIN_VERSION = known("tls-min-version");
     public static final Setting TLS_MAX_VERSION = known("tls-max-version");
@@ -239,7 +242,8 @@ public final class Setting implements Comparable<Setting> {
      * An object to compare valid values by, whatever their spelling: 600s equals 10m, and the order of a list does not matter.
      */
     public Object meaning(String value) {
-        boolean list = kind() == Kind.LIST || kind() == Kind.GATES || equals(INITIAL_CLUSTER);
+        boolean list =
+                kind() == Kind.LIST || kind() == Kind.GATES || equals(INITIAL_CLUSTER) || flag().endsWith("-urls");
         if (list) {
             return Arrays.stream(value.split(",")).map(String::strip).collect(Collectors.toSet());
         }

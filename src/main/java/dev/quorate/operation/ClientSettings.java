@@ -10,6 +10,7 @@ import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.MemberUrls;
 import dev.quorate.spec.NodeSpec;
+import dev.quorate.spec.TlsMode;
 import dev.quorate.x509.CertificateProfile;
 import dev.quorate.x509.CertificateRequest;
 import dev.quorate.x509.FileNames;
@@ -39,6 +40,9 @@ public final class ClientSettings {
      *     cluster was saved
      */
     public static EtcdSettings of(ClusterSpec spec, ClusterHome home, PkiStore store, SavedConnection wayIn) {
+        if (!spec.tls().clients().needsCertificate()) {
+            return withoutCertificates(spec, home.isAdopted() ? wayIn.to(spec.name()) : Optional.empty());
+        }
         Optional<FileNames> client = client(spec);
         boolean here = client.filter(files -> Files.exists(store.directory().resolve(files.certificate())))
                 .isPresent();
@@ -50,6 +54,24 @@ public final class ClientSettings {
         Optional<EtcdSettings.Identity> user =
                 home.isAdopted() ? wayIn.to(spec.name()).flatMap(EtcdSettings::credentials) : Optional.empty();
         return new EtcdSettings(own.endpoints(), own.tls(), user, own.timeouts(), own.keepAlive());
+    }
+
+    /** The TLS settings of a client that needs no files; empty if it needs some. */
+    public static Optional<EtcdSettings.Tls> withoutFiles(ClusterSpec spec) {
+        TlsMode mode = spec.tls().clients();
+        return mode.needsCertificate()
+                ? Optional.empty()
+                : Optional.of(new EtcdSettings.Tls(
+                        Optional.empty(), Optional.empty(), Optional.empty(), mode == TlsMode.AUTO));
+    }
+
+    private static EtcdSettings withoutCertificates(ClusterSpec spec, Optional<EtcdSettings> saved) {
+        return new EtcdSettings(
+                spec.members().stream().map(member -> endpoint(spec, member)).toList(),
+                withoutFiles(spec).orElseThrow(),
+                saved.flatMap(EtcdSettings::credentials),
+                EtcdSettings.Timeouts.DEFAULT,
+                EtcdSettings.KeepAlive.DEFAULT);
     }
 
     /** The saved endpoints, and those of members that have other addresses or ports by now. */
@@ -136,8 +158,9 @@ public final class ClientSettings {
     }
 
     private static Endpoint endpoint(ClusterSpec spec, String host) {
-        return new Endpoint("https://%s:%d"
+        return new Endpoint("%s://%s:%d"
                 .formatted(
+                        spec.tls().clients().scheme(),
                         host.contains(":") ? "[" + host + "]" : host,
                         spec.configuration().ports().client()));
     }

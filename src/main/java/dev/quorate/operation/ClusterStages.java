@@ -6,10 +6,12 @@ import dev.quorate.etcd.Endpoint;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
+import dev.quorate.provision.found.CheckCertificates;
 import dev.quorate.provision.found.CompareCertificates;
 import dev.quorate.provision.node.FirewallRule;
 import dev.quorate.provision.node.JoiningMember;
 import dev.quorate.provision.node.MemberMove;
+import dev.quorate.provision.node.NodeDirectory;
 import dev.quorate.provision.node.NodeFile;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.node.RunningCluster;
@@ -178,16 +180,37 @@ public final class ClusterStages {
         return Stage.parallel(reached, layout -> new AdmitUsers(layout.host(), profile.group(), profile.users()));
     }
 
-    /** Creates the directories of members. In an adopted cluster, only those of new members: the others keep theirs. */
+    /** Creates the directories of members. */
     public Stage prepareDirectories() {
-        List<NodeLayout> bare = reached.stream()
-                .filter(layout -> layout.joins() || !cluster.home().isAdopted())
+        return Stage.parallel(reached, layout -> new PrepareDirectories(layout.host(), directories(layout)));
+    }
+
+    /** The members of an adopted cluster keep the owners and modes of theirs, and get only those that their files lack. */
+    private List<NodeDirectory> directories(NodeLayout layout) {
+        if (layout.joins() || !cluster.home().isAdopted()) {
+            return layout.directories();
+        }
+        return layout.directories().stream()
+                .map(NodeDirectory::path)
+                .filter(path -> !path.equals(layout.node().dataDirectory()))
+                .map(NodeDirectory::shared)
                 .toList();
-        return Stage.parallel(bare, layout -> new PrepareDirectories(layout.host(), layout.directories()));
     }
 
     public Stage distributeCertificates() {
-        return Stage.parallel(members, MemberSteps::certificates);
+        return Stage.parallel(members, MemberSteps::certificates)
+                .onlyIf(spec.tls().needsCertificates());
+    }
+
+    /** Like {@link #distributeCertificates}, for a repair: certificates that hosts keep need only work, not match the cluster file. */
+    public Stage provideCertificates() {
+        return cluster.keepsCertificates()
+                ? Stage.parallel(
+                                reached,
+                                layout -> new CheckCertificates(
+                                        layout, cluster.tools().clock()))
+                        .onlyIf(spec.tls().needsCertificates())
+                : distributeCertificates();
     }
 
     /** Records which certificates are on which host. */

@@ -39,6 +39,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
+        cluster.cluster().requireSameTls();
         ClusterStages stages = new ClusterStages(cluster, options);
         return Stage.sequence(
                 List.of(

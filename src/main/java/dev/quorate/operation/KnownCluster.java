@@ -86,6 +86,32 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterHo
                         .isPresent());
     }
 
+    /** @throws OperatorException if the file changes the TLS mode of a port: a restarted member would be cut off from the others or from this machine */
+    public void requireSameTls() {
+        if (changesTls()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "configuration.tls.clients and configuration.tls.peers of %s cannot be changed one member at a time"
+                            .formatted(spec.name()),
+                    "undo the change in %s; or, with an outage: stop the clients, run 'snapshot save FILE', then 'recover restore FILE'"
+                            .formatted(document.file()));
+        }
+    }
+
+    /** Whether a port has another TLS mode than when the hosts matched the file last. */
+    public boolean changesTls() {
+        return AppliedFile.of(this)
+                .map(ClusterSpec::tls)
+                .filter(before -> before.clients() != spec.tls().clients()
+                        || before.peers() != spec.tls().peers())
+                .isPresent();
+    }
+
+    /** Whether the members used certificates when the hosts matched the file last. */
+    boolean hadCertificates() {
+        return AppliedFile.of(this).orElse(spec).tls().needsCertificates();
+    }
+
     /** Whether the cluster has not been created yet: no member is on record as joined. */
     public boolean isNew() {
         return JoinedMembers.of(home).names().isEmpty();

@@ -120,6 +120,9 @@ public record MemberSteps(
      * the other steps are done.
      */
     List<RestartCause> restartCauses() {
+        if (!layout.spec().tls().needsAuthority()) {
+            return causesButCertificates();
+        }
         Path authority = new ClusterCertificates(layout.spec()).authority();
         return causes(Stream.concat(
                 Stream.of(
@@ -144,15 +147,14 @@ public record MemberSteps(
 
     private List<RestartCause> causes(Stream<Awaited> changes) {
         Node node = layout.node();
-        Path authority = new ClusterCertificates(layout.spec()).authority();
-        return List.of(new AwaitedChanges(node, changes.toList()), new OutdatedProcess(node, files(authority)));
+        return List.of(new AwaitedChanges(node, changes.toList()), new OutdatedProcess(node, files()));
     }
 
-    private List<Path> files(Path authority) {
+    private List<Path> files() {
         List<Path> files = new ArrayList<>();
         layout.configurationFile().ifPresent(file -> files.add(file.path()));
         files.addAll(layout.spec().service().startedFrom());
-        files.add(authority);
+        new ClusterCertificates(layout.spec()).trusted().ifPresent(files::add);
         return files;
     }
 }

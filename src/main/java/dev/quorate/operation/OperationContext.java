@@ -2,6 +2,8 @@ package dev.quorate.operation;
 
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.plan.Stage;
 import dev.quorate.provision.found.CheckAuthority;
@@ -15,6 +17,7 @@ import dev.quorate.remote.Host;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.MemberSettings.State;
 import dev.quorate.spec.NodeSpec;
+import dev.quorate.spec.TlsMode;
 import dev.quorate.spec.file.ClusterText;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -161,11 +164,16 @@ public record OperationContext(
     }
 
     /**
-     * Whether the hosts keep the certificates they have. This is so in an adopted cluster for which no certificate was issued
+     * Whether the hosts keep the certificates they have. This is so if they need none, and in an adopted cluster for which no certificate was issued
      * here, unless a member that is new, renamed or has a new address needs one and there is a CA to sign it.
      */
     public boolean keepsCertificates() {
-        if (!home().isAdopted() || !pki().certificates().isEmpty()) {
+        if (!spec().tls().needsCertificates()) {
+            return true;
+        }
+        if (!home().isAdopted()
+                || !cluster.hadCertificates()
+                || !pki().certificates().isEmpty()) {
             return false;
         }
         boolean needed = all.stream()
@@ -185,7 +193,20 @@ public record OperationContext(
                         pki(),
                         tools.clock(),
                         current().size() / 2))
-                .onlyIf(!cluster.isNew() && (pki().hasAuthority() || imported));
+                .onlyIf(!cluster.isNew() && spec().tls().needsAuthority() && (pki().hasAuthority() || imported));
+    }
+
+    /** @throws OperatorException if this machine has no certificate that members accept, and no plan will issue one */
+    public void requireClientCertificate() {
+        if (spec().tls().clients() == TlsMode.MUTUAL
+                && keepsCertificates()
+                && settings(all).tls().certificate().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "this machine has no client certificate for %s, so it could not verify the result"
+                            .formatted(spec().name()),
+                    "run your 'cluster adopt' again with --force, and with --copy-certificate or with --cacert, --cert and --key");
+        }
     }
 
     /** Waits until the current members are healthy. */

@@ -62,7 +62,7 @@ final class AssessedClusters {
                 Optional.empty(),
                 Optional.empty(),
                 sessions.current().etcd(),
-                Optional.of(unknown));
+                Optional.of(unknown.asFound(found.spec(), sessions.current().etcd())));
     }
 
     /** It gets the name of its context, or else one that nothing has yet. */

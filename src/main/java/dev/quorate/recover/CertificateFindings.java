@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /**
  * What is wrong with the certificates on the host of a member.
@@ -26,7 +25,8 @@ record CertificateFindings(List<ExpiredCertificate> expired, List<String> reject
         String name = layout.member().name();
         List<ExpiredCertificate> expired = new ArrayList<>();
         List<String> rejected = new ArrayList<>();
-        Optional<CertificateChain> trusted = read(layout, places.authority());
+        Optional<CertificateChain> trusted =
+                places.trusted().isPresent() ? read(layout, places.authority()) : Optional.empty();
         trusted.ifPresent(chain -> expired.addAll(
                 ExpiredCertificate.in(chain, name, places.authority().toString(), now)));
         if (!authorities.isEmpty()
@@ -36,9 +36,10 @@ record CertificateFindings(List<ExpiredCertificate> expired, List<String> reject
                         .isPresent()) {
             rejected.add("%s: %s does not contain the CA of the cluster".formatted(name, places.authority()));
         }
-        for (Path file : new TreeSet<>(List.of(
-                places.server(layout.member()).certificate(),
-                places.peer(layout.member()).certificate()))) {
+        for (Path file : places.served(layout.member()).stream()
+                .map(ClusterCertificates.Pair::certificate)
+                .sorted()
+                .toList()) {
             Optional<CertificateChain> own = read(layout, file);
             own.ifPresent(chain -> expired.addAll(ExpiredCertificate.in(chain, name, file.toString(), now)));
             if (!authorities.isEmpty()

@@ -40,16 +40,9 @@ final class StatusOverSsh {
         if (layout.node().state() != ServiceStatus.State.RUNNING) {
             return Optional.empty();
         }
-        ClusterCertificates files = new ClusterCertificates(layout.spec());
-        ClusterCertificates.Pair own = files.peer(layout.member());
-        return parse(layout.host()
-                .run(ASK.reads(
-                        layout.spec().etcd().directory(),
-                        endpoint(layout).authority(),
-                        files.authority(),
-                        own.certificate(),
-                        own.key()))
-                .text());
+        List<Object> words = new ArrayList<>(List.of(layout.spec().etcd().directory()));
+        words.addAll(new ClusterCertificates(layout.spec()).etcdctlFlags(layout.member()));
+        return parse(layout.host().run(ASK.reads(words.toArray())).text());
     }
 
     private static Endpoint endpoint(NodeLayout layout) {

@@ -14,6 +14,7 @@ import dev.quorate.remote.ReadOnlyHost;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.SshSpec;
+import dev.quorate.spec.TlsMode;
 import dev.quorate.spec.file.ClusterDocument;
 import dev.quorate.spec.file.SpecWriter;
 import java.util.List;
@@ -70,6 +71,13 @@ record UnknownCluster(String name, List<String> hosts, String flags, String conn
             ClusterHome unused = new ClusterHome(home.cluster(name));
             return new KnownCluster(ClusterDocument.parse(unused.file(), SpecWriter.write(spec, name)), spec, unused);
         }
+    }
+
+    /** With what adopting {@code found} needs besides: a client certificate, if {@code settings} have none. */
+    UnknownCluster asFound(ClusterSpec found, EtcdSettings settings) {
+        boolean lacks = found.tls().clients() == TlsMode.MUTUAL
+                && settings.tls().certificate().isEmpty();
+        return lacks ? new UnknownCluster(name, hosts, flags + " --copy-certificate", connection) : this;
     }
 
     /** What to do before {@code repair}, which needs a cluster file. */

@@ -2,7 +2,6 @@ package dev.quorate.session;
 
 import dev.quorate.etcd.EtcdSettings;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -29,7 +28,7 @@ public final class ClusterContexts {
         Optional<String> before = sessions.standing().cluster().filter(standing -> !standing.equals(name));
         Optional<Context> present = contexts.find(name);
         SettingValues values = present.map(Context::values).orElse(SettingValues.NONE);
-        Context context = new Context(name, values.overlaidBy(values(settings)));
+        Context context = new Context(name, connecting(values, settings));
         if (!present.equals(Optional.of(context))) {
             contexts.save(context);
         }
@@ -50,8 +49,7 @@ public final class ClusterContexts {
             return;
         }
         contexts.find(name)
-                .ifPresent(context ->
-                        contexts.save(new Context(name, context.values().overlaidBy(values(settings)))));
+                .ifPresent(context -> contexts.save(new Context(name, connecting(context.values(), settings))));
     }
 
     /**
@@ -78,16 +76,19 @@ public final class ClusterContexts {
         }
     }
 
-    private static SettingValues values(EtcdSettings settings) {
+    private static SettingValues connecting(SettingValues before, EtcdSettings settings) {
         String endpoints = settings.endpoints().stream().map(String::valueOf).collect(Collectors.joining(","));
-        return new SettingValues(Map.of(
-                SettingName.ENDPOINTS, endpoints,
-                SettingName.CACERT, text(settings.tls().caCertificate()),
-                SettingName.CERT, text(settings.tls().certificate()),
-                SettingName.KEY, text(settings.tls().key())));
+        SettingValues values = before.with(SettingName.ENDPOINTS, endpoints);
+        values = withFile(values, SettingName.CACERT, settings.tls().caCertificate());
+        values = withFile(values, SettingName.CERT, settings.tls().certificate());
+        values = withFile(values, SettingName.KEY, settings.tls().key());
+        return settings.tls().skipVerify()
+                ? values.with(SettingName.INSECURE_SKIP_TLS_VERIFY, "true")
+                : values.without(SettingName.INSECURE_SKIP_TLS_VERIFY);
     }
 
-    private static String text(Optional<Path> file) {
-        return file.map(Path::toAbsolutePath).map(Path::toString).orElse("");
+    private static SettingValues withFile(SettingValues values, SettingName name, Optional<Path> file) {
+        return file.map(path -> values.with(name, path.toAbsolutePath().toString()))
+                .orElse(values.without(name));
     }
 }

@@ -1,7 +1,8 @@
 package dev.quorate.spec;
 
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.nodeconfig.NodeSettings;
-import dev.quorate.nodeconfig.Setting;
 import dev.quorate.pki.store.PkiPlan;
 import dev.quorate.spec.CertificatesSpec.Role;
 import dev.quorate.x509.AlternativeName;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Which certificates a cluster needs, and where they go. */
@@ -25,6 +27,16 @@ public record ClusterCertificates(ClusterSpec spec) {
 
     /** A certificate and its key on a host. */
     public record Pair(Path certificate, Path key) {}
+
+    /** @throws OperatorException if the members use no certificates */
+    public void requireUsed() {
+        if (!spec.tls().needsCertificates()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the members of %s use no certificates of a CA".formatted(spec.name()),
+                    "see configuration.tls in its cluster file; for another PKI, pki commands take --directory");
+        }
+    }
 
     /** All certificates of the cluster. */
     public PkiPlan plan() {
@@ -67,13 +79,57 @@ public record ClusterCertificates(ClusterSpec spec) {
     public List<CertificateFile> filesFor(NodeSpec member) {
         List<CertificateFile> files = new ArrayList<>();
         for (CertificateRequest request : plan().requests()) {
-            if (belongsTo(request, member)) {
+            if (belongsTo(request, member) && isUsed(request.profile())) {
                 Pair pair = target(request, member);
                 files.add(new CertificateFile(request.files().certificate(), pair.certificate(), false));
                 files.add(new CertificateFile(request.files().key(), pair.key(), true));
             }
         }
         return files;
+    }
+
+    private boolean isUsed(CertificateProfile profile) {
+        return switch (profile) {
+            case SERVER, CLIENT -> spec.tls().clients().needsCertificate();
+            case PEER -> spec.tls().peers().needsCertificate();
+            case COMBINED -> spec.tls().needsCertificates();
+        };
+    }
+
+    /** The certificates that {@code member} is configured with, that for its peers last. */
+    public List<Pair> served(NodeSpec member) {
+        List<Pair> pairs = new ArrayList<>();
+        if (spec.tls().clients().needsCertificate()) {
+            pairs.add(server(member));
+        }
+        if (spec.tls().peers().needsCertificate()) {
+            pairs.add(peer(member));
+        }
+        return pairs.stream().distinct().toList();
+    }
+
+    /** The certificate of the CA that members are configured with, if they verify anybody. */
+    public Optional<Path> trusted() {
+        return Optional.of(authority()).filter(_ -> spec.tls().needsAuthority());
+    }
+
+    /** A certificate on the host of {@code member} for use as a client; empty if clients need none. A peer certificate always allows that use. */
+    public Optional<Pair> forLogin(NodeSpec member) {
+        return spec.tls().clients() == TlsMode.MUTUAL
+                ? Optional.of(served(member).getLast())
+                : Optional.empty();
+    }
+
+    /** The flags with which etcdctl on the host of {@code member} connects to it. Without mutual TLS the host may have no CA to verify its own member with. */
+    public List<String> etcdctlFlags(NodeSpec member) {
+        String endpoint = "--endpoints=" + new MemberUrls(spec).advertiseClients(member);
+        return forLogin(member)
+                .map(own -> List.of(
+                        endpoint, "--cacert=" + authority(), "--cert=" + own.certificate(), "--key=" + own.key()))
+                .orElse(
+                        spec.tls().clients() == TlsMode.NONE
+                                ? List.of(endpoint)
+                                : List.of(endpoint, "--insecure-skip-tls-verify"));
     }
 
     private boolean belongsTo(CertificateRequest request, NodeSpec member) {
@@ -136,15 +192,8 @@ public record ClusterCertificates(ClusterSpec spec) {
 
     /** {@code settings} with the certificates of {@code member}. */
     NodeSettings applyTo(NodeSettings settings, NodeSpec member) {
-        Pair server = server(member);
-        Pair peer = peer(member);
-        return settings.with(Setting.CERT_FILE, server.certificate())
-                .with(Setting.KEY_FILE, server.key())
-                .with(Setting.CLIENT_CERT_AUTH, true)
-                .with(Setting.TRUSTED_CA_FILE, authority())
-                .with(Setting.PEER_CERT_FILE, peer.certificate())
-                .with(Setting.PEER_KEY_FILE, peer.key())
-                .with(Setting.PEER_CLIENT_CERT_AUTH, true)
-                .with(Setting.PEER_TRUSTED_CA_FILE, authority());
+        NodeSettings forClients =
+                PortSettings.CLIENTS.applyTo(settings, spec.tls().clients(), server(member), authority());
+        return PortSettings.PEERS.applyTo(forClients, spec.tls().peers(), peer(member), authority());
     }
 }

@@ -48,6 +48,11 @@ public record ClusterSpec(
         return members.stream().filter(member -> member.name().equals(wanted)).findFirst();
     }
 
+    /** How the ports of members are secured. */
+    public ConfigurationSpec.TlsSpec tls() {
+        return configuration.tls();
+    }
+
     /** How {@code member} is reached by SSH: the cluster's settings with its own on top. */
     public SshSpec sshTo(NodeSpec member) {
         return ssh.overlaidBy(member.ssh());

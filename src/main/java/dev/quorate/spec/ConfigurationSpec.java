@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * How members are configured.
  *
  * @param file the configuration file on each host; not used with flags
+ * @param dataDirectory can contain {@code {member}}
  * @param options further etcd options, in addition to those that follow from the other settings
  */
 public record ConfigurationSpec(
@@ -23,7 +24,7 @@ public record ConfigurationSpec(
         Ports ports,
         Listening listening,
         Advertising advertising,
-        TlsRange tls,
+        TlsSpec tls,
         Map<Setting, String> options) {
 
     /** Where etcd reads its options from. */
@@ -85,9 +86,15 @@ public record ConfigurationSpec(
     /**
      * @param loopback whether clients and metrics are served on 127.0.0.1 too
      * @param metricsScheme {@code http} or {@code https}
+     * @param extraClientUrls on which every member listens too, such as one without TLS on its loopback address
      */
-    public record Listening(Reach clients, Reach peers, boolean loopback, String metricsScheme) {
-        public static final Listening DEFAULT = new Listening(Reach.ADDRESS, Reach.ADDRESS, true, "http");
+    public record Listening(
+            Reach clients, Reach peers, boolean loopback, String metricsScheme, List<String> extraClientUrls) {
+        public static final Listening DEFAULT = new Listening(Reach.ADDRESS, Reach.ADDRESS, true, "http", List.of());
+
+        public Listening {
+            extraClientUrls = List.copyOf(extraClientUrls);
+        }
     }
 
     /** How a URL identifies a member. */
@@ -110,11 +117,23 @@ public record ConfigurationSpec(
      * @param min such as {@code TLS1.2}; etcd's default if empty
      * @param ciphers the cipher suites for TLS 1.2; Go's defaults if empty
      */
-    public record TlsRange(Optional<String> min, Optional<String> max, List<String> ciphers) {
-        public static final TlsRange DEFAULT = new TlsRange(Optional.empty(), Optional.empty(), List.of());
+    public record TlsSpec(
+            TlsMode clients, TlsMode peers, Optional<String> min, Optional<String> max, List<String> ciphers) {
+        public static final TlsSpec DEFAULT =
+                new TlsSpec(TlsMode.MUTUAL, TlsMode.MUTUAL, Optional.empty(), Optional.empty(), List.of());
 
-        public TlsRange {
+        public TlsSpec {
             ciphers = List.copyOf(ciphers);
+        }
+
+        /** Whether members need a certificate for one of their ports. */
+        public boolean needsCertificates() {
+            return clients.needsCertificate() || peers.needsCertificate();
+        }
+
+        /** Whether members need the certificate of a CA, to verify those who connect. */
+        public boolean needsAuthority() {
+            return clients == TlsMode.MUTUAL || peers == TlsMode.MUTUAL;
         }
     }
 
@@ -125,8 +144,13 @@ public record ConfigurationSpec(
             Ports.DEFAULT,
             Listening.DEFAULT,
             Advertising.DEFAULT,
-            TlsRange.DEFAULT,
+            TlsSpec.DEFAULT,
             Map.of());
+
+    /** The data directory with the name of {@code member} filled in. */
+    public Path dataDirectoryOf(NodeSpec member) {
+        return Path.of(dataDirectory.toString().replace("{member}", member.name()));
+    }
 
     public ConfigurationSpec withPorts(Ports newPorts) {
         return new ConfigurationSpec(form, file, dataDirectory, newPorts, listening, advertising, tls, options);

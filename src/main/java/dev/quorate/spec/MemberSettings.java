@@ -2,7 +2,7 @@ package dev.quorate.spec;
 
 import dev.quorate.nodeconfig.NodeSettings;
 import dev.quorate.nodeconfig.Setting;
-import dev.quorate.spec.ConfigurationSpec.TlsRange;
+import dev.quorate.spec.ConfigurationSpec.TlsSpec;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,7 +23,7 @@ public record MemberSettings(ClusterSpec spec) {
     public NodeSettings of(NodeSpec member, State state) {
         NodeSettings settings = urls(member)
                 .with(Setting.NAME, member.name())
-                .with(Setting.DATA_DIR, spec.configuration().dataDirectory())
+                .with(Setting.DATA_DIR, spec.configuration().dataDirectoryOf(member))
                 .with(Setting.INITIAL_CLUSTER_STATE, state.word())
                 .with(Setting.INITIAL_CLUSTER_TOKEN, spec.token());
         NodeSettings secured = new ClusterCertificates(spec).applyTo(settings, member);
@@ -42,7 +42,7 @@ public record MemberSettings(ClusterSpec spec) {
     }
 
     private NodeSettings withTls(NodeSettings settings) {
-        TlsRange tls = spec.configuration().tls();
+        TlsSpec tls = spec.configuration().tls();
         NodeSettings ranged =
                 with(with(settings, Setting.TLS_MIN_VERSION, tls.min()), Setting.TLS_MAX_VERSION, tls.max());
         Optional<String> ciphers = Optional.of(String.join(",", tls.ciphers())).filter(list -> !list.isEmpty());

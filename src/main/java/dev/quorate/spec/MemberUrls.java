@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The URLs of the members of a cluster. */
 public record MemberUrls(ClusterSpec spec) {
@@ -19,11 +20,13 @@ public record MemberUrls(ClusterSpec spec) {
     public String listenClients(NodeSpec member) {
         Listening listening = listening();
         List<String> hosts = hosts(member, listening.clients());
-        return urls("https", hosts, ports().client());
+        String own = urls(spec.tls().clients().scheme(), hosts, ports().client());
+        return Stream.concat(Stream.of(own), listening.extraClientUrls().stream())
+                .collect(Collectors.joining(","));
     }
 
     public String listenPeers(NodeSpec member) {
-        return url("https", host(member, listening().peers()), ports().peer());
+        return url(spec.tls().peers().scheme(), host(member, listening().peers()), ports().peer());
     }
 
     /**
@@ -39,11 +42,11 @@ public record MemberUrls(ClusterSpec spec) {
     }
 
     public String advertiseClients(NodeSpec member) {
-        return url("https", named(member, advertised().clients()), ports().client());
+        return url(spec.tls().clients().scheme(), named(member, advertised().clients()), ports().client());
     }
 
     public String advertisePeers(NodeSpec member) {
-        return url("https", named(member, advertised().peers()), ports().peer());
+        return url(spec.tls().peers().scheme(), named(member, advertised().peers()), ports().peer());
     }
 
     /** The value of {@code --initial-cluster}, which has all members. */
@@ -53,7 +56,7 @@ public record MemberUrls(ClusterSpec spec) {
 
     private String initialEntry(NodeSpec member) {
         String host = named(member, advertised().initialCluster());
-        return member.name() + "=" + url("https", host, ports().peer());
+        return member.name() + "=" + url(spec.tls().peers().scheme(), host, ports().peer());
     }
 
     /** Members that share a machine have the same ports, so each listens on its own address alone. */

@@ -50,6 +50,10 @@ public record MemberVariables(ClusterSpec spec) {
     private String withPorts(String urls) {
         List<String> all = new ArrayList<>();
         for (String url : urls.split(",")) {
+            if (spec.configuration().listening().extraClientUrls().contains(url)) {
+                all.add(url);
+                continue;
+            }
             int colon = url.lastIndexOf(':');
             String port = url.substring(colon + 1);
             boolean forClients =

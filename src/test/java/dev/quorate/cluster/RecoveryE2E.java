@@ -177,7 +177,8 @@ class RecoveryE2E {
                         Reach.EVERYWHERE,
                         Reach.EVERYWHERE,
                         true,
-                        usual.listening().metricsScheme()),
+                        usual.listening().metricsScheme(),
+                        List.of()),
                 new Advertising(By.ADDRESS, By.NAME, By.ADDRESS),
                 usual.tls(),
                 Map.of(Setting.SNAPSHOT_COUNT, snapshotCount));

@@ -4,7 +4,7 @@ import dev.quorate.finding.Check;
 import dev.quorate.finding.Findings;
 import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.spec.ClusterSpec;
-import dev.quorate.spec.ConfigurationSpec.TlsRange;
+import dev.quorate.spec.ConfigurationSpec.TlsSpec;
 import dev.quorate.x509.CertificateProfile;
 import dev.quorate.x509.CertificateRequest;
 import dev.quorate.x509.KeyType;
@@ -35,7 +35,7 @@ final class CipherSuites implements Check<ClusterSpec> {
 
     @Override
     public void check(ClusterSpec spec, Findings findings) {
-        TlsRange tls = spec.configuration().tls();
+        TlsSpec tls = spec.configuration().tls();
         old("configuration.tls.min", tls.min(), findings);
         old("configuration.tls.max", tls.max(), findings);
         suites(spec, tls, findings);
@@ -46,7 +46,7 @@ final class CipherSuites implements Check<ClusterSpec> {
                 .ifPresent(old -> findings.warning(path, old + " is broken", "write TLS1.2 or TLS1.3"));
     }
 
-    private static void suites(ClusterSpec spec, TlsRange tls, Findings findings) {
+    private static void suites(ClusterSpec spec, TlsSpec tls, Findings findings) {
         Set<String> seen = new HashSet<>();
         boolean elliptic = !usesRsa(spec);
         for (String suite : tls.ciphers()) {

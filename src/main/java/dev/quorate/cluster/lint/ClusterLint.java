@@ -33,14 +33,11 @@ public final class ClusterLint {
                 new Token(tokens),
                 new PathsRule(),
                 new Exposure(),
+                new TlsModeRule(),
                 new Version(),
                 new Options(),
                 new Service(),
-                new CertificateNamesRule(),
-                new Subjects(),
-                new CertificateUses(),
-                new CertificateFilesRule(),
-                new CipherSuites(),
+                ClusterLint::checkCertificates,
                 new HostKeyRule());
     }
 
@@ -54,5 +51,17 @@ public final class ClusterLint {
         document.remarks().forEach(findings::add);
         checks(resolver.resolve(ResolvedNames.of(spec))).check(spec, findings);
         return findings.worstFirst();
+    }
+
+    private static void checkCertificates(ClusterSpec spec, Findings findings) {
+        if (spec.tls().needsCertificates()) {
+            Checks.of(
+                            new CertificateNamesRule(),
+                            new Subjects(),
+                            new CertificateUses(),
+                            new CertificateFilesRule(),
+                            new CipherSuites())
+                    .check(spec, findings);
+        }
     }
 }

@@ -69,6 +69,9 @@ public record Adopter(Function<NodeSpec, Host> hosts) {
         for (String unknown : new FoundCertificates(found).unknown()) {
             adoption = adoption.and(unknown + ": its certificate could not be read; the file has the defaults");
         }
+        if (!adoption.spec().tls().needsCertificates()) {
+            return adoption;
+        }
         return adoption.and(
                 "no private key was read, and the authority's key is unknown: import it with pki import, so that"
                         + " certificates can be renewed");

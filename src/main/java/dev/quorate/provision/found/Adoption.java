@@ -2,6 +2,7 @@ package dev.quorate.provision.found;
 
 import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.nodeconfig.ConfigurationChecks;
+import dev.quorate.nodeconfig.NodeSettings;
 import dev.quorate.nodeconfig.Setting;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.spec.CertificatesSpec;
@@ -9,6 +10,7 @@ import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.EtcdSpec;
 import dev.quorate.spec.FirewallSpec;
+import dev.quorate.spec.MemberSettings;
 import dev.quorate.spec.SshSpec;
 import dev.quorate.x509.Certificate;
 import java.nio.file.Path;
@@ -55,6 +57,7 @@ public record Adoption(ClusterSpec spec, List<String> remarks) {
         List<String> remarks = new ArrayList<>();
         remarks.addAll(faults(members));
         differences(members, remarks);
+        members.forEach(member -> remarks.addAll(inexpressible(spec, member)));
         remarks.addAll(certificates.remarks());
         return new Adoption(spec, remarks);
     }
@@ -115,7 +118,10 @@ public record Adoption(ClusterSpec spec, List<String> remarks) {
             faults(member, faults);
             String name = member.member().name();
             faults.forEach(fault -> byMeaning
-                    .computeIfAbsent(fault.replace(name, "each member"), meaning -> new LinkedHashSet<>())
+                    .computeIfAbsent(
+                            fault.replace(name, "each member")
+                                    .replace("http://" + member.member().address() + ":", "http://ADDRESS:"),
+                            meaning -> new LinkedHashSet<>())
                     .add(fault));
         }
         return byMeaning.entrySet().stream()
@@ -135,11 +141,6 @@ public record Adoption(ClusterSpec spec, List<String> remarks) {
                 .profiles()
                 .forEach(file -> remarks.add(name + ": " + file + " sets ETCDCTL_*; the cluster file leaves it alone"));
         ConfigurationChecks.of(name, found.found().settings()).forEach(finding -> remarks.add(finding.message()));
-        boolean plain = found.urls(Setting.LISTEN_CLIENT_URLS).stream()
-                .anyMatch(url -> url.scheme().equals("http") && !url.loopback());
-        if (plain) {
-            remarks.add(name + ": it serves clients without TLS; the cluster file describes one that does not");
-        }
     }
 
     /** Adds a remark for each member whose options differ from those of the first, apart from its own names and paths. */
@@ -159,5 +160,24 @@ public record Adoption(ClusterSpec spec, List<String> remarks) {
                         + first.member().name() + " in " + different);
             }
         }
+    }
+
+    /** A remark for each URL or path of a member that would change if it were configured from {@code spec}. */
+    private static List<String> inexpressible(ClusterSpec spec, FoundMember found) {
+        NodeSettings written = new MemberSettings(spec).of(found.member(), MemberSettings.State.NEW);
+        List<String> remarks = new ArrayList<>();
+        for (Setting setting : List.of(
+                Setting.DATA_DIR,
+                Setting.LISTEN_CLIENT_URLS,
+                Setting.ADVERTISE_CLIENT_URLS,
+                Setting.INITIAL_ADVERTISE_PEER_URLS,
+                Setting.PEER_TRUSTED_CA_FILE)) {
+            written.get(setting)
+                    .ifPresent(wanted -> found.setting(setting)
+                            .filter(now -> !setting.meaning(now).equals(setting.meaning(wanted)))
+                            .ifPresent(now -> remarks.add("%s: %s is %s, but the cluster file makes it %s"
+                                    .formatted(found.member().name(), setting.flag(), now, wanted))));
+        }
+        return remarks;
     }
 }

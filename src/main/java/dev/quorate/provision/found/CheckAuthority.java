@@ -66,7 +66,7 @@ public record CheckAuthority(String cluster, List<NodeLayout> members, PkiStore 
                 .orElse(List.of());
         CertificateChain ours = store.authorityChain();
         return FoundCertificate.chainAt(
-                        member.host(), files.peer(member.member()).certificate())
+                        member.host(), files.served(member.member()).getLast().certificate())
                 .filter(shown -> shown.leaf().validity().holdsAt(clock.instant())
                         && shown.anchor(trusted).isPresent())
                 .filter(shown -> !shown.leaf().isSignedBy(ours.leaf()))

@@ -48,7 +48,7 @@ public record CompareCertificates(NodeLayout layout, Clock clock) implements Ste
         ClusterCertificates certificates = new ClusterCertificates(layout.spec());
         Optional<Certificate> authority = FoundCertificate.at(host, certificates.authority());
         List<String> faults = new ArrayList<>();
-        if (authority.isEmpty()) {
+        if (authority.isEmpty() && certificates.trusted().isPresent()) {
             faults.add(certificates.authority() + " is not a certificate");
         }
         for (CertificateFile file : certificates.filesFor(layout.member())) {

@@ -35,7 +35,13 @@ record FoundCertificates(List<FoundMember> members) {
 
     CertificatesSpec spec() {
         CertificatesSpec base = CertificatesSpec.DEFAULT;
-        Path directory = first().path(Setting.CERT_FILE).map(Path::getParent).orElse(base.directory());
+        if (!first().clientTls().needsCertificate() && !first().peerTls().needsCertificate()) {
+            return base;
+        }
+        Path directory = first().path(Setting.CERT_FILE)
+                .or(() -> first().path(Setting.PEER_CERT_FILE))
+                .map(Path::getParent)
+                .orElse(base.directory());
         IssueMode mode = mode();
         return new CertificatesSpec(
                 mode,
@@ -152,12 +158,13 @@ record FoundCertificates(List<FoundMember> members) {
 
     private Authority authority(Path directory) {
         Authority base = Authority.DEFAULT;
-        String file = first().path(Setting.TRUSTED_CA_FILE)
-                .map(path -> relative(directory, path))
-                .orElse(base.nodeFile());
-        AuthorityRequest request = first().certificate(Setting.TRUSTED_CA_FILE)
-                .map(FoundCertificates::request)
-                .orElse(base.request());
+        Setting trusted = first().path(Setting.TRUSTED_CA_FILE).isPresent()
+                ? Setting.TRUSTED_CA_FILE
+                : Setting.PEER_TRUSTED_CA_FILE;
+        String file =
+                first().path(trusted).map(path -> relative(directory, path)).orElse(base.nodeFile());
+        AuthorityRequest request =
+                first().certificate(trusted).map(FoundCertificates::request).orElse(base.request());
         return new Authority(request, Optional.empty(), file);
     }
 
@@ -246,7 +253,8 @@ record FoundCertificates(List<FoundMember> members) {
     /** The names of members whose certificate is not known. */
     List<String> unknown() {
         return members.stream()
-                .filter(member -> member.certificate(Setting.CERT_FILE).isEmpty())
+                .filter(member -> member.clientTls().needsCertificate()
+                        && member.certificate(Setting.CERT_FILE).isEmpty())
                 .map(member -> member.member().name())
                 .toList();
     }

@@ -8,21 +8,20 @@ import dev.quorate.spec.ConfigurationSpec.Form;
 import dev.quorate.spec.ConfigurationSpec.Listening;
 import dev.quorate.spec.ConfigurationSpec.Ports;
 import dev.quorate.spec.ConfigurationSpec.Reach;
-import dev.quorate.spec.ConfigurationSpec.TlsRange;
+import dev.quorate.spec.ConfigurationSpec.TlsSpec;
+import dev.quorate.spec.PortSettings;
 import dev.quorate.spec.SettingPlaces;
+import dev.quorate.spec.TlsMode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The configuration that was found on the members. */
 record FoundConfiguration(List<FoundMember> members) {
-
-    /** Settings that are always set, so they are not options of the cluster file. */
-    private static final Map<Setting, String> ALWAYS =
-            Map.of(Setting.CLIENT_CERT_AUTH, "true", Setting.PEER_CLIENT_CERT_AUTH, "true");
 
     static boolean isOption(Setting setting) {
         return SettingPlaces.of(setting).isEmpty();
@@ -35,14 +34,22 @@ record FoundConfiguration(List<FoundMember> members) {
     ConfigurationSpec spec() {
         Form form = form();
         return new ConfigurationSpec(
-                form,
-                file(form),
-                first().path(Setting.DATA_DIR).orElse(ConfigurationSpec.DEFAULT.dataDirectory()),
-                ports(),
-                listening(),
-                advertising(),
-                tls(),
-                options());
+                form, file(form), dataDirectory(), ports(), listening(), advertising(), tls(), options());
+    }
+
+    /** Has the name of the member as a placeholder, unless several members are seen to have the same directory. */
+    private Path dataDirectory() {
+        Path own = first().dataDirectory();
+        boolean shared = members.size() > 1
+                ? members.stream().allMatch(member -> member.dataDirectory().equals(own))
+                : first().list(Setting.INITIAL_CLUSTER).size() < 2;
+        return shared
+                ? own
+                : Path.of(own.toString()
+                        .replaceAll(
+                                "(?<!\\p{Alnum})"
+                                        + Pattern.quote(first().member().name()) + "(?!\\p{Alnum})",
+                                "{member}"));
     }
 
     private Form form() {
@@ -74,15 +81,13 @@ record FoundConfiguration(List<FoundMember> members) {
     }
 
     private OptionalInt port(Setting setting) {
-        return first().urls(setting).stream()
-                .map(FoundUrl::port)
-                .filter(OptionalInt::isPresent)
-                .findFirst()
-                .orElse(OptionalInt.empty());
+        return first().mainUrl(setting).map(FoundUrl::port).orElse(OptionalInt.empty());
     }
 
     private Listening listening() {
-        List<FoundUrl> clients = first().urls(Setting.LISTEN_CLIENT_URLS);
+        List<FoundUrl> clients = first().urls(Setting.LISTEN_CLIENT_URLS).stream()
+                .filter(url -> !isExtra(url))
+                .toList();
         String scheme = first().urls(Setting.LISTEN_METRICS_URLS).stream()
                 .map(FoundUrl::scheme)
                 .findFirst()
@@ -91,7 +96,21 @@ record FoundConfiguration(List<FoundMember> members) {
                 reach(clients),
                 reach(first().urls(Setting.LISTEN_PEER_URLS)),
                 reach(clients) == Reach.EVERYWHERE || clients.stream().anyMatch(FoundUrl::loopback),
-                scheme);
+                scheme,
+                first().list(Setting.LISTEN_CLIENT_URLS).stream()
+                        .filter(url -> FoundUrl.parse(url).filter(this::isExtra).isPresent())
+                        .map(String::strip)
+                        .toList());
+    }
+
+    /** Whether a client URL is the same on every host, and has another scheme or port than the main one. */
+    private boolean isExtra(FoundUrl url) {
+        boolean main = url.scheme().equals(first().clientTls().scheme())
+                && url.port().equals(OptionalInt.of(ports().client()));
+        return !main
+                && url.scheme().startsWith("http")
+                && url.port().isPresent()
+                && (url.loopback() || url.everywhere());
     }
 
     private static Reach reach(List<FoundUrl> urls) {
@@ -117,8 +136,10 @@ record FoundConfiguration(List<FoundMember> members) {
         return byName ? By.NAME : By.ADDRESS;
     }
 
-    private TlsRange tls() {
-        return new TlsRange(
+    private TlsSpec tls() {
+        return new TlsSpec(
+                first().clientTls(),
+                first().peerTls(),
                 first().setting(Setting.TLS_MIN_VERSION),
                 first().setting(Setting.TLS_MAX_VERSION),
                 first().list(Setting.CIPHER_SUITES));
@@ -127,10 +148,23 @@ record FoundConfiguration(List<FoundMember> members) {
     private Map<Setting, String> options() {
         Map<Setting, String> options = new TreeMap<>();
         first().found().settings().values().forEach((setting, value) -> {
-            if (isOption(setting) && !value.equals(ALWAYS.get(setting))) {
+            if (isOption(setting) && !(value.equals("true") && isImplied(setting))) {
                 options.put(setting, value);
             }
         });
+        // Left by a repair by hand. On all members, it would split the cluster.
+        options.remove(Setting.FORCE_NEW_CLUSTER);
         return options;
+    }
+
+    /** Whether the TLS mode of a port turns {@code setting} on. */
+    private boolean isImplied(Setting setting) {
+        return implies(first().clientTls(), PortSettings.CLIENTS, setting)
+                || implies(first().peerTls(), PortSettings.PEERS, setting);
+    }
+
+    private static boolean implies(TlsMode mode, PortSettings port, Setting setting) {
+        return (mode == TlsMode.MUTUAL && setting.equals(port.verifies()))
+                || (mode == TlsMode.AUTO && setting.equals(port.auto()));
     }
 }

@@ -3,9 +3,12 @@ package dev.quorate.provision.found;
 import dev.quorate.nodeconfig.FoundSettings;
 import dev.quorate.nodeconfig.Setting;
 import dev.quorate.spec.NodeSpec;
+import dev.quorate.spec.PortSettings;
+import dev.quorate.spec.TlsMode;
 import dev.quorate.x509.Certificate;
 import dev.quorate.x509.CertificateChain;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,5 +89,47 @@ record FoundMember(
                 .map(FoundUrl::host)
                 .findFirst()
                 .orElse(member.address());
+    }
+
+    TlsMode clientTls() {
+        return tls(PortSettings.CLIENTS, Setting.ADVERTISE_CLIENT_URLS, Setting.LISTEN_CLIENT_URLS);
+    }
+
+    TlsMode peerTls() {
+        return tls(PortSettings.PEERS, Setting.INITIAL_ADVERTISE_PEER_URLS, Setting.LISTEN_PEER_URLS);
+    }
+
+    /** As in etcd, the scheme decides whether TLS is used, a certificate overrides auto-tls, and a trusted CA is enough to require certificates. */
+    private TlsMode tls(PortSettings port, Setting advertised, Setting listening) {
+        if (mainUrl(advertised)
+                .or(() -> mainUrl(listening))
+                .filter(url -> url.scheme().endsWith("s"))
+                .isEmpty()) {
+            return TlsMode.NONE;
+        }
+        if (setting(port.certificate()).isEmpty()) {
+            return isOn(port.auto()) ? TlsMode.AUTO : TlsMode.MUTUAL;
+        }
+        return setting(port.authority()).isPresent() || isOn(port.verifies()) ? TlsMode.MUTUAL : TlsMode.SERVER_ONLY;
+    }
+
+    private boolean isOn(Setting setting) {
+        return setting(setting).filter("true"::equals).isPresent();
+    }
+
+    /** The first URL of a setting that other hosts can reach, else its first. */
+    Optional<FoundUrl> mainUrl(Setting setting) {
+        return urls(setting).stream().min(Comparator.comparing(FoundUrl::loopback));
+    }
+
+    /** Its data directory. etcd's default is {@code NAME.etcd} in the working directory. */
+    Path dataDirectory() {
+        Path working = Path.of(unit.service("WorkingDirectory")
+                .map(text -> text.replaceFirst("^-", ""))
+                .orElse("/"));
+        return Path.of("/")
+                .resolve(working)
+                .resolve(path(Setting.DATA_DIR).orElse(Path.of(member.name() + ".etcd")))
+                .normalize();
     }
 }

@@ -98,21 +98,15 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         EtcdVersion version = MemberLook.version(host, unit);
         FoundMember found = new MemberLook(host, version).at(node, unit);
         NodeSpec named = NodeSpec.of(found.setting(Setting.NAME).orElse("default"), node.address());
-        return new Installed(
-                new FoundMember(named, found.unit(), found.found(), found.certificates(), found.host()).placed(),
-                version,
-                data(host, found));
+        FoundMember member =
+                new FoundMember(named, found.unit(), found.found(), found.certificates(), found.host()).placed();
+        return new Installed(member, version, data(host, member));
     }
 
     private static Optional<DataDirectory> data(Host host, FoundMember member) throws InterruptedException {
-        Optional<Path> directory = member.path(Setting.DATA_DIR);
-        return directory.isEmpty()
-                ? Optional.empty()
-                : DataDirectories.on(host)
-                        .read(
-                                directory.get(),
-                                member.path(Setting.WAL_DIR)
-                                        .orElse(directory.get().resolve("member/wal")));
+        Path directory = member.dataDirectory();
+        return DataDirectories.on(host)
+                .read(directory, member.path(Setting.WAL_DIR).orElse(directory.resolve("member/wal")));
     }
 
     /** The members of the cluster whose hosts have not been inspected. */

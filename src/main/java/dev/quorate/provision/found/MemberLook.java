@@ -99,27 +99,35 @@ final class MemberLook {
     }
 
     private String runningUnit() throws InterruptedException {
-        String listed = host.run(ShellCommand.reads(
+        // systemd has not loaded a unit that is stopped and disabled
+        for (String listing : List.of("list-units", "list-unit-files")) {
+            Optional<String> unit = firstOf(listing);
+            if (unit.isPresent()) {
+                return unit.get();
+            }
+        }
+        throw noUnit();
+    }
+
+    /** The status is not checked: list-unit-files fails if nothing matches. */
+    private Optional<String> firstOf(String listing) throws InterruptedException {
+        return host.run(ShellCommand.reads(
                         "systemctl",
-                        "list-units",
+                        listing,
                         "--type=service",
                         "--all",
                         "--plain",
                         "--no-legend",
                         "--no-pager",
                         "etcd*"))
-                .orThrow()
-                .text();
-        Optional<String> unit = listed.lines()
+                .text()
+                .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.contains(" not-found "))
-                .sorted(Comparator.comparing(line -> !line.contains(" active ")))
+                .sorted(Comparator.comparing((String line) -> !line.contains(" active "))
+                        .thenComparing(line -> !line.startsWith("etcd.service")))
                 .map(line -> line.substring(0, line.indexOf(' ')))
                 .findFirst();
-        if (unit.isEmpty()) {
-            throw noUnit();
-        }
-        return unit.get();
     }
 
     FoundUnit unit(String name) throws InterruptedException {

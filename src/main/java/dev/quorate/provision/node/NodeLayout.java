@@ -219,7 +219,9 @@ public record NodeLayout(
     public List<NodeFile> certificates(Path store, Path authority) {
         ClusterCertificates certificates = new ClusterCertificates(spec);
         List<NodeFile> files = new ArrayList<>();
-        files.add(new NodeFile(authority, certificates.authority(), access(FileAccess.PUBLIC)));
+        if (spec.tls().needsCertificates()) {
+            files.add(new NodeFile(authority, certificates.authority(), access(FileAccess.PUBLIC)));
+        }
         for (CertificateFile file : certificates.filesFor(member)) {
             files.add(new NodeFile(store.resolve(file.stored()), file.target(), accessTo(file)));
         }
@@ -297,7 +299,8 @@ public record NodeLayout(
             directories.add(NodeDirectory.own(host.root(), access(FileAccess.PRIVATE_DIRECTORY)));
         }
         open.forEach(path -> directories.add(directory(path)));
-        directories.add(NodeDirectory.own(configuration().dataDirectory(), access(FileAccess.PRIVATE_DIRECTORY)));
+        directories.add(
+                NodeDirectory.own(configuration().dataDirectoryOf(member), access(FileAccess.PRIVATE_DIRECTORY)));
         return directories;
     }
 
@@ -355,7 +358,7 @@ public record NodeLayout(
 
     public HostNeeds needs() {
         List<Room> room = List.of(
-                new Room(configuration().dataDirectory(), MEGABYTES_OF_DATA, false),
+                new Room(configuration().dataDirectoryOf(member), MEGABYTES_OF_DATA, false),
                 new Room(spec.etcd().directory(), MEGABYTES_OF_PROGRAMS, true),
                 new Room(spec.certificates().directory(), MEGABYTES_OF_SETTINGS, false),
                 new Room(spec.service().file().resolveSibling(""), MEGABYTES_OF_SETTINGS, false));

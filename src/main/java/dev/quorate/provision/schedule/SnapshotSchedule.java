@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * When a host saves snapshots, and what it does with them.
@@ -69,11 +70,10 @@ public record SnapshotSchedule(
         return files;
     }
 
-    /** Uses the peer certificate, the only one on the host that is always valid for a TLS client. */
     private String settings(NodeLayout layout) {
         ClusterSpec spec = layout.spec();
-        ClusterCertificates certificates = new ClusterCertificates(spec);
-        ClusterCertificates.Pair client = certificates.peer(layout.member());
+        String flags = new ClusterCertificates(spec)
+                .etcdctlFlags(layout.member()).stream().map(ShellCommand::quote).collect(Collectors.joining(" "));
         return variable("every", every.toSeconds())
                 + variable("directory", directory)
                 + variable("keep", keep)
@@ -83,9 +83,7 @@ public record SnapshotSchedule(
                 + variable("member", layout.member().name())
                 + variable("programs", spec.etcd().directory())
                 + variable("endpoint", new MemberUrls(spec).advertiseClients(layout.member()))
-                + variable("authority", certificates.authority())
-                + variable("certificate", client.certificate())
-                + variable("key", client.key());
+                + "connected() { \"$@\" " + flags + "; }\n";
     }
 
     private static String variable(String name, Object value) {

@@ -2,6 +2,8 @@ package dev.quorate.recover.plan;
 
 import dev.quorate.command.Invocation;
 import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Risk;
 import dev.quorate.operation.ClientSettings;
 import dev.quorate.operation.ClusterOperation;
@@ -13,6 +15,7 @@ import dev.quorate.plan.Stage;
 import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.NodeSpec;
+import dev.quorate.spec.TlsMode;
 import dev.quorate.x509.PassphraseSource;
 import java.util.List;
 import java.util.function.Supplier;
@@ -35,6 +38,13 @@ record RecoverAuthentication(Supplier<String> password, PassphraseSource passphr
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
+        if (cluster.spec().tls().clients() != TlsMode.MUTUAL) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the members of %s verify no client certificates, so none can replace the password"
+                            .formatted(cluster.spec().name()),
+                    "'runbook locked-out' shows how to let one member accept a certificate for a moment");
+        }
         // Without the login of the session, which would ask for the lost password.
         EtcdSettings settings = ClientSettings.of(cluster.spec(), cluster.home(), cluster.pki(), cluster.saved());
         var running = new RunningCluster(

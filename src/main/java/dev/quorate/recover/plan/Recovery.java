@@ -109,8 +109,9 @@ final class Recovery {
         return new MemberUrls(spec.withMembers(members(spec))).initialCluster() + " +" + bump;
     }
 
-    /** Checks that members do not still serve on hosts that it leaves out. */
+    /** Checks that members do not still serve on hosts that it leaves out. Without a client certificate, all would seem down. */
     Stage checkLeftOut(OperationContext context) {
+        context.requireClientCertificate();
         List<NodeLayout> leftOut = context.all().stream()
                 .filter(layout -> without.contains(layout.member().name()) || hasOtherHost(layout))
                 .toList();

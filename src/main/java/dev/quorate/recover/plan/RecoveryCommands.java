@@ -178,9 +178,9 @@ final class RecoveryCommands implements CommandGroup {
         }
     }
 
-    /** Afterwards the saved connection follows members that have new addresses. */
+    /** Afterwards the saved connection follows members that have new URLs. */
     private void run(Invocation line, KnownCluster cluster, ClusterOperation recovery) throws Exception {
-        boolean moves = cluster.hasNewAddresses();
+        boolean moves = cluster.hasNewAddresses() || cluster.changesTls();
         shared.operations().run(line, cluster, recovery);
         if (moves && !line.dryRun()) {
             shared.clusterContexts()

@@ -89,7 +89,7 @@ final class RestoreStages {
                 stages.createUsers(),
                 stages.admitUsers(),
                 stages.prepareDirectories(),
-                stages.distributeCertificates(),
+                stages.provideCertificates(),
                 stages.recordInstallations(),
                 stages.writeConfigurations(),
                 stages.writeUnits(),

@@ -47,8 +47,8 @@ final class SetRootPassword implements Step {
         if (!root.canBeIssued()) {
             return StepState.blocked(
                     "the key of the CA is not in " + root.store().directory(),
-                    "import it with pki import; if it is lost, first run recover certificates " + cluster.name()
-                            + " --new-ca");
+                    "copy it here (kubeadm keeps it on the hosts, next to ca.crt) and run 'pki import ca.crt ca.key'; if it is lost, first run 'recover certificates %s --new-ca', after which all clients need new certificates"
+                            .formatted(cluster.name()));
         }
         return StepState.needed(
                 "with the key of the CA",

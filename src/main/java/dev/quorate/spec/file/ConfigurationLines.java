@@ -6,8 +6,7 @@ import dev.quorate.spec.ConfigurationSpec.Advertising;
 import dev.quorate.spec.ConfigurationSpec.Form;
 import dev.quorate.spec.ConfigurationSpec.Listening;
 import dev.quorate.spec.ConfigurationSpec.Ports;
-import dev.quorate.spec.ConfigurationSpec.TlsRange;
-import java.util.LinkedHashMap;
+import dev.quorate.spec.ConfigurationSpec.TlsSpec;
 import java.util.Map;
 
 /** Writes {@code configuration:}. */
@@ -27,7 +26,11 @@ final class ConfigurationLines {
                         "ports", ports(configuration.ports()), ports(base.ports()), "metrics: 2381 adds a metrics port")
                 .setting("listen", listening(configuration), listening(base), "address or everywhere")
                 .setting("advertise", advertising(configuration), advertising(base), "address or name")
-                .setting("tls", tls(configuration.tls()), "{}", "min: TLS1.2, max: TLS1.3, ciphers: []");
+                .setting(
+                        "tls",
+                        tls(configuration.tls()),
+                        tls(base.tls()),
+                        "or server-only, auto, none; min: TLS1.2, max: TLS1.3, ciphers: []");
         return options(lines, configuration.options());
     }
 
@@ -44,6 +47,9 @@ final class ConfigurationLines {
                 "clients", Words.of(listening.clients()),
                 "peers", Words.of(listening.peers()),
                 "loopback", Boolean.toString(listening.loopback()));
+        if (!listening.extraClientUrls().isEmpty()) {
+            fields.put("extra-client-urls", YamlWriter.of(listening.extraClientUrls()));
+        }
         if (!listening.metricsScheme().equals(Listening.DEFAULT.metricsScheme())) {
             fields.put("metrics-scheme", listening.metricsScheme());
         }
@@ -60,8 +66,8 @@ final class ConfigurationLines {
         return YamlWriter.of(fields);
     }
 
-    private static String tls(TlsRange tls) {
-        Map<String, String> fields = new LinkedHashMap<>();
+    private static String tls(TlsSpec tls) {
+        Map<String, String> fields = Lines.fields("clients", Words.of(tls.clients()), "peers", Words.of(tls.peers()));
         tls.min().ifPresent(min -> fields.put("min", min));
         tls.max().ifPresent(max -> fields.put("max", max));
         if (!tls.ciphers().isEmpty()) {

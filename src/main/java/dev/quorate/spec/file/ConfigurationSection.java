@@ -9,7 +9,8 @@ import dev.quorate.spec.ConfigurationSpec.Form;
 import dev.quorate.spec.ConfigurationSpec.Listening;
 import dev.quorate.spec.ConfigurationSpec.Ports;
 import dev.quorate.spec.ConfigurationSpec.Reach;
-import dev.quorate.spec.ConfigurationSpec.TlsRange;
+import dev.quorate.spec.ConfigurationSpec.TlsSpec;
+import dev.quorate.spec.TlsMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,6 +19,8 @@ import java.util.regex.Pattern;
 final class ConfigurationSection {
 
     private static final Pattern TLS_VERSION = Pattern.compile("TLS1\\.[0-3]");
+    private static final Pattern URL_OF_ANY_HOST =
+            Pattern.compile("https?://(localhost|127[.\\d]+|0\\.0\\.0\\.0|\\[::1?]):\\d{1,5}");
     private static final String TLS_REMEDY = "write TLS1.2 or TLS1.3";
 
     private ConfigurationSection() {}
@@ -59,7 +62,8 @@ final class ConfigurationSection {
                         "metrics-scheme",
                         word -> Optional.of(word).filter(List.of("http", "https")::contains),
                         "write http or https",
-                        base.metricsScheme()));
+                        base.metricsScheme()),
+                extraUrls(section));
         section.close();
         return listening;
     }
@@ -76,8 +80,10 @@ final class ConfigurationSection {
         return section.value(key, Words.choice(By.class), Words.choices(By.class), byDefault);
     }
 
-    private static TlsRange tls(Section section, OptionsReader options) {
-        TlsRange tls = new TlsRange(
+    private static TlsSpec tls(Section section, OptionsReader options) {
+        TlsSpec tls = new TlsSpec(
+                mode(section, "clients"),
+                mode(section, "peers"),
                 section.value("min", ConfigurationSection::tlsVersion, TLS_REMEDY),
                 section.value("max", ConfigurationSection::tlsVersion, TLS_REMEDY),
                 section.texts("ciphers", List.of()));
@@ -89,5 +95,21 @@ final class ConfigurationSection {
 
     private static Optional<String> tlsVersion(String word) {
         return Optional.of(word).filter(text -> TLS_VERSION.matcher(text).matches());
+    }
+
+    private static TlsMode mode(Section section, String key) {
+        return section.value(key, Words.choice(TlsMode.class), Words.choices(TlsMode.class), TlsMode.MUTUAL);
+    }
+
+    private static List<String> extraUrls(Section section) {
+        String key = "extra-client-urls";
+        List<String> urls = section.texts(key, List.of());
+        urls.stream()
+                .filter(url -> !URL_OF_ANY_HOST.matcher(url).matches())
+                .forEach(url -> section.fault(
+                        key,
+                        "not every member can listen on " + url,
+                        "write a loopback or wildcard address with a port: http://127.0.0.1:4001"));
+        return urls;
     }
 }

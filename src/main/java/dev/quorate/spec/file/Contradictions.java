@@ -6,11 +6,12 @@ import dev.quorate.spec.ConfigurationSpec;
 import dev.quorate.spec.ConfigurationSpec.Form;
 import dev.quorate.spec.ConfigurationSpec.Ports;
 import dev.quorate.spec.ConfigurationSpec.Reach;
-import dev.quorate.spec.ConfigurationSpec.TlsRange;
+import dev.quorate.spec.ConfigurationSpec.TlsSpec;
 import dev.quorate.spec.EtcdSpec;
 import dev.quorate.spec.FirewallSpec;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.ProfileSpec;
+import dev.quorate.spec.TlsMode;
 import dev.quorate.x509.CertificateProfile;
 import java.util.HashMap;
 import java.util.List;
@@ -141,11 +142,18 @@ final class Contradictions {
         if (configuration.form() == Form.FLAGS && locations.has("configuration.file")) {
             fault("configuration.file", "flags need no file", "leave it out, or choose another form");
         }
-        TlsRange tls = configuration.tls();
+        TlsSpec tls = configuration.tls();
         if (tls.min().isPresent()
                 && tls.max().isPresent()
                 && tls.min().get().compareTo(tls.max().get()) > 0) {
             fault("configuration.tls.max", "tls.max is below tls.min", "swap them");
+        }
+        if (tls.clients() == TlsMode.NONE
+                && configuration.listening().metricsScheme().equals("https")) {
+            fault(
+                    "configuration.listen.metrics-scheme",
+                    "metrics use the certificate of the client port, which has none",
+                    "write http");
         }
     }
 
@@ -259,6 +267,12 @@ final class Contradictions {
     }
 
     private void profile(ProfileSpec profile) {
+        if (!spec.tls().clients().needsCertificate()) {
+            fault(
+                    "profile",
+                    "a profile gives etcdctl certificates, which clients of this cluster do not use",
+                    "remove it; 'cluster export environment' prints the variables");
+        }
         boolean member = profile.client().equals(ProfileSpec.MEMBER);
         if (member && !profile.users().isEmpty()) {
             fault(

@@ -37,11 +37,13 @@ public final class SpecWriter {
         section(text, "etcd", "The programs on each host.", etcd(spec.etcd()));
         section(text, "configuration", "How each member is configured.", ConfigurationLines.of(spec.configuration()));
         section(text, "service", "How members are run, and as which user.", ServiceLines.of(spec.service()));
-        section(
-                text,
-                "certificates",
-                "The certificate authority, the certificates and their files.",
-                CertificatesLines.of(spec.certificates()));
+        if (spec.tls().needsCertificates()) {
+            section(
+                    text,
+                    "certificates",
+                    "The certificate authority, the certificates and their files.",
+                    CertificatesLines.of(spec.certificates()));
+        }
         if (spec.service().onHosts()) {
             hosts(text, spec);
         }

@@ -20,7 +20,7 @@ finish() {
     cat "$result.log" "$result"
 }
 fail() { echo "$1" >&2 && exit 1; }
-ask() { "$programs/etcdctl" --endpoints "$endpoint" --cacert "$authority" --cert "$certificate" --key "$key" --dial-timeout 20s "$@"; }
+ask() { connected "$programs/etcdctl" --dial-timeout 20s "$@"; }
 field() { printf '%s\n' "$2" | sed -n "s/^\"$1\" : //p" | tr -d '"'; }
 
 # Keeps the snapshot $name even if the clock was set back, and $1 others. One with a higher revision than the member has now

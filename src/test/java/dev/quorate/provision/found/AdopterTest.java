@@ -112,8 +112,7 @@ class AdopterTest {
                 .contains(
                         "member-1 has no initial-cluster-token, so it has etcd\'s default, like many clusters",
                         "two members of initial-cluster of member-1 share https://10.0.1.10:2380",
-                        "member-1: it serves clients without TLS; the cluster file describes one that does not",
-                        "member-1: its certificate could not be read; the file has the defaults");
+                        "member-1 listens in the clear on http://0.0.0.0:2379");
     }
 
     @Test
@@ -121,7 +120,7 @@ class AdopterTest {
         FakeHost docker =
                 host("a", "[Service]\nExecStart=/usr/bin/docker run -e ETCD_NAME=a reg/etcd:v3 /usr/local/bin/etcd\n");
         FakeHost kubelet = host("b", "");
-        kubelet.answering(LIST, "");
+        kubelet.answering(LIST, "").answeringBeginning("systemctl list-unit-files", "");
         kubelet.withFile(Path.of("/etc/kubernetes/manifests/etcd.yaml"), "kind: Pod\n", FileAccess.of(0600));
 
         assertThatThrownBy(() -> new MemberLook(docker, EtcdSpec.DEFAULT.version())
@@ -201,7 +200,7 @@ class AdopterTest {
                         new Adopter.Request("x", new EtcdVersion(3, 5, 16), Optional.empty(), SshSpec.UNSET));
         assertThat(adoption.spec().service().name()).isEqualTo("etcd");
 
-        host.answering(LIST, "\n");
+        host.answering(LIST, "\n").answeringBeginning("systemctl list-unit-files", "");
         assertThatThrownBy(() -> new Adopter(node -> host)
                         .adopt(
                                 List.of(NodeSpec.of("a", "10.0.0.1")),

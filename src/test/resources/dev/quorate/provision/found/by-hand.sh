@@ -4,6 +4,7 @@
 #   by-hand.sh FORM BINARIES HOSTS WORK ADDRESS...
 #
 # FORM is 000 (variables beside Debian's unit), 002 (YAML, names) or 004 (flags in the unit, certificates in the data directory).
+# Further forms: plain (no TLS, an extra port), auto (auto-tls for peers, no data-dir) and kubeadm (its files, under systemd).
 # HOSTS is the folder of the test hosts. WORK gets the authority, ca.crt, and a client's c.crt and c.key.
 set -euo pipefail
 readonly form=$1 BIN=$2 F=$3 W=$4
@@ -171,6 +172,33 @@ X
     $C ca.crt root@$a:$D/ca.pem; $C server.crt root@$a:$D/server.pem; $C server.k1 root@$a:$D/server-key.pem; $C $n.crt root@$a:$D/$n.pem; $C $n.k1 root@$a:$D/$n-key.pem
     $C etcd.service root@$a:/lib/systemd/system/etcd.service
   done; U=etcd; cp client.crt c.crt; cp client.key c.key;;
+plain | auto | kubeadm) client=http peer=https P=/etc/kubernetes/pki/etcd
+  [ $form != plain ] || peer=http
+  [ $form != kubeadm ] || { client=https; ca rsa:2048 "" /CN=etcd-ca; }
+  for i in 1 2 3; do n=infra$i; a=$(ip $i)
+    $S root@$a "mkdir -p /var/lib/etcd $P"
+    case $form in
+    plain) more=",http://127.0.0.1:4001 --data-dir /var/lib/etcd/$n.etcd";;
+    auto) more=" --peer-auto-tls";;
+    kubeadm) more=" --data-dir /var/lib/etcd --listen-metrics-urls http://127.0.0.1:2381 --snapshot-count 10000"
+      more+=" --client-cert-auth --trusted-ca-file $P/ca.crt --cert-file $P/server.crt --key-file $P/server.key"
+      more+=" --peer-client-cert-auth --peer-trusted-ca-file $P/ca.crt --peer-cert-file $P/peer.crt --peer-key-file $P/peer.key"
+      for f in server peer; do leaf $f rsa:2048 /CN=host$i "DNS:host$i,DNS:localhost,IP:127.0.0.1,IP:$a" serverAuth,clientAuth; done
+      $C ca.crt {server,peer}.{crt,key} root@$a:$P/;;
+    esac
+    $S root@$a 'cat > /etc/systemd/system/etcd.service' <<X
+[Service]
+Type=notify
+WorkingDirectory=/var/lib/etcd
+ExecStart=/usr/local/bin/etcd --name $n --listen-peer-urls $peer://$a:2380 --initial-advertise-peer-urls $peer://$a:2380 \\
+ --initial-cluster infra1=$peer://$(ip 1):2380,infra2=$peer://$(ip 2):2380,infra3=$peer://$(ip 3):2380 \\
+ --advertise-client-urls $client://$a:2379 --listen-client-urls $client://127.0.0.1:2379,$client://$a:2379$more
+
+[Install]
+WantedBy=multi-user.target
+X
+    $C $BIN/etcd $BIN/etcdctl root@$a:/usr/local/bin/
+  done; U=etcd;;
 esac
-[ -e c.crt ] || { cp server1.crt c.crt; cp server1.key c.key; }
+[ ! -e server1.crt ] || { cp server1.crt c.crt; cp server1.key c.key; }
 for i in 1 2 3; do $S root@$(ip $i) "systemctl daemon-reload; systemctl enable -q $U; systemctl start $U" & done; wait

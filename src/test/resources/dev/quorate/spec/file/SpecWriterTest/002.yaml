@@ -32,7 +32,7 @@ configuration:
   # ports: {client: 2379, peer: 2380}           # metrics: 2381 adds a metrics port
   listen: {clients: everywhere, peers: address, loopback: true}  # address or everywhere
   advertise: {clients: name, peers: name}       # address or name
-  # tls: {}                                     # min: TLS1.2, max: TLS1.3, ciphers: []
+  # tls: {clients: mutual, peers: mutual}       # or server-only, auto, none; min: TLS1.2, max: TLS1.3, ciphers: []
   options:
     logger: zap
     log-level: info

@@ -47,7 +47,7 @@ configuration:
   ports: {client: 2379, peer: 2380, metrics: 2381}  # metrics: 2381 adds a metrics port
   # listen: {clients: address, peers: address, loopback: true}  # address or everywhere
   advertise: {clients: name, peers: name, initial-cluster: address}  # address or name
-  tls: {min: TLS1.2, max: TLS1.3}               # min: TLS1.2, max: TLS1.3, ciphers: []
+  tls: {clients: mutual, peers: mutual, min: TLS1.2, max: TLS1.3}  # or server-only, auto, none; min: TLS1.2, max: TLS1.3, ciphers: []
   # options: {}                                 # any other of etcd's flags: quota-backend-bytes: 8589934592
 
 # How members are run, and as which user.

@@ -37,7 +37,7 @@ configuration:
   # ports: {client: 2379, peer: 2380}           # metrics: 2381 adds a metrics port
   # listen: {clients: address, peers: address, loopback: true}  # address or everywhere
   # advertise: {clients: address, peers: address}  # address or name
-  # tls: {}                                     # min: TLS1.2, max: TLS1.3, ciphers: []
+  # tls: {clients: mutual, peers: mutual}       # or server-only, auto, none; min: TLS1.2, max: TLS1.3, ciphers: []
   # options: {}                                 # any other of etcd's flags: quota-backend-bytes: 8589934592
 
 # How members are run, and as which user.
