@@ -67,7 +67,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new LockFeature(shared),
                 new KubeFeature(shared),
                 new MemberFeature(shared),
-                new AccessFeature(shared),
+                new AccessFeature(shared, AuthWatchdogMain.command()),
                 clusters,
                 new UpgradeFeature(shared, snapshots::save),
                 new DoctorFeature(shared, snapshots::last),

@@ -5,13 +5,17 @@ import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import java.util.List;
 
-/** Users, roles, and who may do what. */
-public record AccessFeature(SharedServices shared) implements Feature {
+/**
+ * Users, roles, and who may do what.
+ *
+ * @param watchdog the command that starts an {@link AuthWatchdog}
+ */
+public record AccessFeature(SharedServices shared, List<String> watchdog) implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
         return List.of(
-                new AuthCommands(shared.sessions(), shared.connections(), shared.clients()),
+                new AuthCommands(shared.sessions(), shared.connections(), shared.clients(), watchdog),
                 new UserCommands(shared.connections()),
                 new RoleCommands(shared.connections()),
                 new AccessCommands(shared.connections()));

@@ -27,9 +27,9 @@ public final class AuthCommands implements CommandGroup {
     private final Connections connections;
     private final AuthGuard guard;
 
-    public AuthCommands(Sessions sessions, Connections connections, EtcdClientFactory clients) {
+    public AuthCommands(Sessions sessions, Connections connections, EtcdClientFactory clients, List<String> watchdog) {
         this.connections = connections;
-        this.guard = new AuthGuard(sessions, connections, clients);
+        this.guard = new AuthGuard(sessions, connections, clients, watchdog);
     }
 
     @Override
@@ -42,9 +42,9 @@ public final class AuthCommands implements CommandGroup {
                         .details("""
                             Needs a user root, which is granted the role root if it lacks it.
 
-                                At a terminal, root's login is tried on a second connection, and authentication is disabled
-                                again if that fails or you do not confirm in time. In a script or with --yes, it is enabled
-                                at once, as by etcdctl.
+                            At a terminal, root's login is tried on a second connection, and authentication is disabled
+                            again if that fails or you do not confirm in time. A second process does this even if the
+                            console is killed. In a script or with --yes, it is enabled at once, as by etcdctl.
 
                               user add root
                               auth enable

@@ -13,11 +13,13 @@ import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
 import dev.quorate.time.DurationText;
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 
 /**
  * Keeps an operator at a terminal from enabling or disabling authentication by mistake. Scripts are not asked, as in etcdctl.
  */
-record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory clients) {
+record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory clients, List<String> watchdogCommand) {
 
     /**
      * Enables authentication with a trial login. At a terminal, it is disabled again unless the operator then confirms.
@@ -25,16 +27,20 @@ record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory c
      * @param limit how long to wait for that confirmation
      */
     void enableOnTrial(Invocation line, Duration limit) throws InterruptedException {
-        AuthTrial trial = new AuthTrial(clients, connections.settings());
+        AuthTrial trial =
+                new AuthTrial(clients, connections.settings(), UUID.randomUUID().toString());
         if (trial.isEnabled()) {
             return;
         }
         ask(line, "clients that do not log in will be refused");
         EtcdSettings login = login(line, trial.settings());
         RootUser.giveRole(connections.client().access());
-        trial.enable(login);
-        if (line.interactive()) {
-            keepIfConfirmed(line, limit, trial.rollback(login));
+        try (AuthWatchdog watchdog = AuthWatchdog.start(watchdogCommand, trial, login, line::note)) {
+            trial.enable(login);
+            if (line.interactive()) {
+                watchdog.countDown(limit);
+                keepIfConfirmed(line, limit, trial, login);
+            }
         }
     }
 
@@ -48,9 +54,10 @@ record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory c
         return password.isEmpty() ? session : session.withCredentials(new Credentials(RootUser.NAME, password));
     }
 
-    private void keepIfConfirmed(Invocation line, Duration limit, Rollback rollback) throws InterruptedException {
+    private void keepIfConfirmed(Invocation line, Duration limit, AuthTrial trial, EtcdSettings login)
+            throws InterruptedException {
         boolean confirmed;
-        try (rollback) {
+        try (Rollback rollback = trial.rollback(login)) {
             line.note("authentication is enabled and the login works; check your clients now");
             confirmed = new Confirmation(line)
                     .within(
@@ -60,7 +67,8 @@ record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory c
                 rollback.cancel();
             }
         }
-        if (!confirmed) {
+        // A yes to a console that was suspended can come after the watchdog has acted.
+        if (!confirmed || !trial.isEnabled()) {
             throw OperatorException.of(
                     ExitCode.INTERRUPTED,
                     "not confirmed: authentication is disabled again",

@@ -11,7 +11,6 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.failure.Refusal;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Enables authentication in a way that cannot lock the operator out. etcd checks no password while authentication is
@@ -19,8 +18,9 @@ import java.util.function.Supplier;
  * the operator's login has worked.
  *
  * @param settings how the console connects while authentication is disabled
+ * @param password of the temporary user
  */
-record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
+record AuthTrial(EtcdClientFactory clients, EtcdSettings settings, String password) {
 
     private static final String USER = "quorate-auth-trial";
 
@@ -47,14 +47,11 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
      * @throws OperatorException if it fails or lacks the role root; authentication is disabled again then
      */
     void enable(EtcdSettings login) {
-        Credentials temporary = randomLogin();
         as(settings, access -> {
             deleteUser(access);
-            access.addUser(USER, temporary.password());
+            access.addUser(USER, password);
         });
-        // If the temporary user is gone, the login has deleted it and only the answer was lost.
-        Rollback rollback =
-                new Rollback(() -> disable(() -> isRefused(temporary) ? login : settings.withCredentials(temporary)));
+        Rollback rollback = rollback(login);
         try {
             as(settings, access -> {
                 access.grantRole(USER, RootUser.NAME);
@@ -76,14 +73,16 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
         }
     }
 
-    /** Disables authentication with {@code login}, unless it is cancelled. */
+    /** Undoes the trial, unless it is cancelled. */
     Rollback rollback(EtcdSettings login) {
-        return new Rollback(() -> disable(() -> login));
+        return new Rollback(() -> undo(login));
     }
 
-    private void disable(Supplier<EtcdSettings> login) {
+    /** Disables authentication as the temporary user or, if {@code login} has worked and deleted that, with {@code login}. */
+    void undo(EtcdSettings login) {
+        Credentials temporary = new Credentials(USER, password);
         try {
-            as(login.get(), Access::disable);
+            as(isRefused(temporary) ? login : settings.withCredentials(temporary), Access::disable);
             as(settings, AuthTrial::deleteUser);
         } catch (OperatorException e) {
             throw new OperatorException(
@@ -110,5 +109,10 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings) {
         try (EtcdClient client = clients.connect(login)) {
             calls.accept(client.access());
         }
+    }
+
+    @Override
+    public String toString() {
+        return "AuthTrial";
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code auth enable} at a terminal, on a real member. */
+/** {@code auth enable} at a terminal, on a real member, with a watchdog that does not start. */
 class AuthTrialIT {
 
     private static final JetcdClients CLIENTS = new JetcdClients();
@@ -91,7 +91,7 @@ class AuthTrialIT {
         Sessions sessions = new Sessions(new Session(Optional.empty(), settings, Session.Options.DEFAULT));
         try (Connections connections = new Connections(sessions, CLIENTS)) {
             Values values = Lines.bind(
-                    new AuthCommands(sessions, connections, CLIENTS).commands(),
+                    new AuthCommands(sessions, connections, CLIENTS, List.of("false")).commands(),
                     Stream.concat(Stream.of("auth", "enable"), Stream.of(flags)).toList());
             values.command().handler().run(operator.apply(new FakeInvocation(values, OutputFormat.SIMPLE)));
         }

@@ -1,0 +1,35 @@
+package dev.quorate;
+
+import dev.quorate.access.AuthWatchdog;
+import dev.quorate.etcd.grpc.JetcdClients;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The program of an {@link AuthWatchdog}. */
+public final class AuthWatchdogMain {
+
+    private AuthWatchdogMain() {}
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        LibraryLog.discard();
+        try {
+            AuthWatchdog.serve(new JetcdClients(), System.in, System.out);
+        } finally {
+            System.exit(0);
+        }
+    }
+
+    /** The command that starts it with the Java and the classes of this process. */
+    static List<String> command() {
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-XX:-UsePerfData",
+                "-Xmx64m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                AuthWatchdogMain.class.getName());
+    }
+}
