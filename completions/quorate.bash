@@ -489,8 +489,8 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'snapshot schedule')
         words=(status remove)
-        flags=(--file --sudo-password-file --sudo-password-env --every --keep --within --directory --upload --rclone-config --login-file --member)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--every=' '--keep=' '--within=' '--directory=' '--upload=' '--rclone-config=file' '--login-file=file' '--member=live' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --every --keep --within --directory --upload --keep-uploaded --rclone-config --login-file --member)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--every=' '--keep=' '--within=' '--directory=' '--upload=' '--keep-uploaded=' '--rclone-config=file' '--login-file=file' '--member=live' '1=live')
         ;;
     'snapshot schedule status')
         flags=(--file --sudo-password-file --sudo-password-env)

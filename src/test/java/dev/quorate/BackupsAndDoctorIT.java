@@ -1,16 +1,19 @@
 package dev.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -129,6 +132,44 @@ class BackupsAndDoctorIT {
 
     @Test
     @Order(4)
+    void reportsAMemberThatLacksTheScheduleOfAll() {
+        succeed("snapshot", "schedule", "--every=1d", "--directory=/srv/all");
+        succeed("snapshot", "schedule", "remove", "--member=etcd2");
+
+        assertThat(fail("snapshot", "schedule", "status")).contains("etcd2: this host has no timer");
+        assertThat(run("doctor", "--period=1ms").output()).contains("etcd2: snapshot schedule: this host has no timer");
+    }
+
+    @Test
+    @Order(5)
+    @Tag("long")
+    void prunesOnlyItsOwnOldUploadsWhoseDataTheClusterStillHas() throws IOException {
+        Path rclone = Path.of("/usr/bin/rclone");
+        assumeTrue(Files.exists(rclone), "rclone is not installed");
+        Files.copy(rclone, hosts.disk("etcd1").resolve("usr/bin/rclone"), StandardCopyOption.COPY_ATTRIBUTES);
+        Path configuration = Files.writeString(home.resolve("rclone.conf"), "[far]\ntype = local\n");
+        hosts.run("etcd1", "sh", "-ec", """
+    mkdir /srv/far && cd /srv/far
+    old() { echo '{"saved":"2020-01-01T00:00:00Z","revision":'$2} | tee prod-$1T000000Z.db >prod-$1T000000Z.db.json; }
+    old etcd1-20200101 99999; old etcd1-20200102 1; old etcd1-20200103 1; old etcd2-20200101 1
+    """);
+
+        succeed(
+                "snapshot",
+                "schedule",
+                "--member=etcd1",
+                "--every=1d",
+                "--upload=rclone:far:/srv/far",
+                "--keep-uploaded=2",
+                "--rclone-config=" + configuration);
+
+        assertThat(hosts.run("etcd1", "ls", "/srv/far"))
+                .contains("etcd1-20200101", "etcd1-20200103", "etcd2-20200101")
+                .doesNotContain("20200102");
+    }
+
+    @Test
+    @Order(6)
     void withAuthenticationAScheduleNeedsALoginThatIsNeverShown() throws IOException {
         succeed("user", "add", "root:s3cr3t");
         succeed("auth", "enable", "--verify-login", "--user=root:s3cr3t");
@@ -143,7 +184,7 @@ class BackupsAndDoctorIT {
     }
 
     @Test
-    @Order(5)
+    @Order(7)
     void removingTheScheduleOrTheClusterLeavesOnlyTheSnapshots() {
         succeed("snapshot", "schedule", "remove", "--member=etcd1");
         assertThat(succeed("snapshot", "schedule", "status")).contains("etcd1, no schedule", "etcd2, ok");

@@ -60,9 +60,18 @@ record ScheduleChange(Set<String> members, Optional<SnapshotSchedule> schedule) 
 
     @Override
     public Risk risk(PlanReport preview) {
-        return new Risk.Disruption(schedule.map(
-                        wanted -> "each host will save a snapshot to %s every %s, and keep at least the newest %d"
-                                .formatted(wanted.directory(), DurationText.text(wanted.every()), wanted.keep()))
+        return new Risk.Disruption(schedule.map(wanted ->
+                        "each host will save a snapshot to %s every %s, and keep at least the newest %d%s"
+                                .formatted(
+                                        wanted.directory(),
+                                        DurationText.text(wanted.every()),
+                                        wanted.keep(),
+                                        wanted.upload()
+                                                .keep()
+                                                .map(count -> "; in %s it will keep %d"
+                                                        .formatted(
+                                                                wanted.upload().location(), count))
+                                                .orElse("")))
                 .orElse("these hosts will save no more snapshots; the saved ones stay"));
     }
 }

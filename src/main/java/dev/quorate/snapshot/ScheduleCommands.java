@@ -38,8 +38,8 @@ record ScheduleCommands(ClusterChoice choice, Supplier<OperationRunner> operatio
                         .details("""
                                 Each host saves a snapshot of its member, verifies it and deletes old ones. The first is saved
                                 at once, as a test. Run it again, with all flags, to change the schedule, and after members have
-                                been added or moved. --upload needs rclone on the hosts. The timer never deletes uploaded
-                                snapshots: use snapshot prune or a lifecycle rule of the bucket.
+                                been added or moved; doctor reminds you. --upload needs rclone on the hosts. Uploaded snapshots
+                                are deleted only with --keep-uploaded, and never while the host still has them.
 
                                   snapshot schedule --every 6h --keep 28
                                   snapshot schedule --member etcd2 --upload rclone:s3:backups/prod --rclone-config rclone.conf
@@ -77,7 +77,8 @@ record ScheduleCommands(ClusterChoice choice, Supplier<OperationRunner> operatio
         change(
                 line,
                 cluster,
-                Optional.of(ScheduleLine.schedule(line, cluster.spec().name())));
+                Optional.of(ScheduleLine.schedule(
+                        line, cluster.spec().name(), line.get(MEMBERS).isEmpty())));
     }
 
     private void change(Invocation line, KnownCluster cluster, Optional<SnapshotSchedule> schedule) throws Exception {

@@ -37,6 +37,10 @@ final class ScheduleLine {
             "upload",
             ValueType.of("location", ScheduleLine::remote),
             "also copies each to rclone:REMOTE:PATH, with the host's rclone");
+    private static final Flag<Optional<Integer>> KEEP_UPLOADED = Flag.optional(
+            "keep-uploaded",
+            ValueTypes.COUNT,
+            "how many of the newest uploaded snapshots of each member stay (default: all)");
     private static final Flag<Optional<Path>> RCLONE = Flag.optional(
             "rclone-config", FILE, "rclone configuration to copy to the hosts (default: root's own there)");
     private static final Flag<Optional<Path>> LOGIN = Flag.optional(
@@ -45,17 +49,24 @@ final class ScheduleLine {
     private ScheduleLine() {}
 
     static Flag<?>[] flags() {
-        return new Flag<?>[] {EVERY, KEEP, SnapshotFolderCommands.WITHIN, DIRECTORY, UPLOAD, RCLONE, LOGIN};
+        return new Flag<?>[] {
+            EVERY, KEEP, SnapshotFolderCommands.WITHIN, DIRECTORY, UPLOAD, KEEP_UPLOADED, RCLONE, LOGIN
+        };
     }
 
     /** @throws OperatorException if a file cannot be read */
-    static SnapshotSchedule schedule(Values line, String cluster) {
+    static SnapshotSchedule schedule(Values line, String cluster, boolean everyMember) {
+        if (line.get(KEEP_UPLOADED).isPresent() && line.get(UPLOAD).isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "--keep-uploaded needs --upload", "add --upload rclone:REMOTE:PATH");
+        }
         return new SnapshotSchedule(
                 line.get(EVERY),
                 line.get(DIRECTORY).orElse(ScheduleLayout.defaultDirectory(cluster)),
                 line.get(KEEP),
                 line.get(SnapshotFolderCommands.WITHIN),
-                line.get(UPLOAD).orElse(""),
+                new SnapshotSchedule.Upload(line.get(UPLOAD).orElse(""), line.get(KEEP_UPLOADED)),
+                everyMember,
                 new SnapshotSchedule.Logins(
                         line.get(LOGIN).map(ScheduleLine::login),
                         line.get(RCLONE).map(ScheduleLine::configuration)));

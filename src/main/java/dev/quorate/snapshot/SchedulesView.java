@@ -32,10 +32,10 @@ record SchedulesView(List<HostReply<Optional<ScheduleStatus>>> hosts) implements
 
     @Override
     public Tree tree() {
-        return Tree.array(hosts.stream().map(SchedulesView::tree).toList());
+        return Tree.array(hosts.stream().map(this::tree).toList());
     }
 
-    private static Tree tree(HostReply<Optional<ScheduleStatus>> host) {
+    private Tree tree(HostReply<Optional<ScheduleStatus>> host) {
         Tree.Builder fields = Tree.fields().put("member", host.member());
         status(host).ifPresent(status -> {
             fields.put("everySeconds", status.every().toSeconds())
@@ -76,7 +76,9 @@ record SchedulesView(List<HostReply<Optional<ScheduleStatus>>> hosts) implements
         return host.value().flatMap(status -> status);
     }
 
-    private static Optional<String> problem(HostReply<Optional<ScheduleStatus>> host) {
-        return host.failure().map(Failure::what).or(() -> status(host).flatMap(ScheduleStatus::problem));
+    private Optional<String> problem(HostReply<Optional<ScheduleStatus>> host) {
+        return host.failure()
+                .map(Failure::what)
+                .or(() -> ScheduleStatus.problemOf(status(host), hosts.stream().map(SchedulesView::status)));
     }
 }

@@ -260,7 +260,7 @@ class DoctorTest {
     void findsAFullDiskAndAnOverdueScheduleButNoRouteProblemToADeadMember() {
         members.set(2, silent(3));
         var schedule = new ScheduleStatus(
-                Duration.ofHours(1), "/backups", "", true, 3, Optional.of(Duration.ofHours(5)), "ok");
+                Duration.ofHours(1), "/backups", "", true, 3, Optional.of(Duration.ofHours(5)), "ok", false);
         var host = new HostReading(
                 StepState.done(),
                 List.of("etcd3"),

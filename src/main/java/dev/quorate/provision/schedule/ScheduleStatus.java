@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The state of the snapshot schedule on one host.
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
  * @param count of the snapshots in {@code directory}
  * @param age of the newest one
  * @param result of the last run: {@code ok}, else why it failed; empty if there was none with the present settings
+ * @param everyMember whether it was installed for all members
  */
 public record ScheduleStatus(
         Duration every,
@@ -24,7 +26,8 @@ public record ScheduleStatus(
         boolean active,
         long count,
         Optional<Duration> age,
-        String result) {
+        String result,
+        boolean everyMember) {
 
     private static final ShellScript SHOW = ShellScript.file("show-schedule", "inspect the snapshot schedule");
 
@@ -53,7 +56,8 @@ public record ScheduleStatus(
                         "active enabled".equals(values.get("timer")),
                         number(values, "count").orElse(0L),
                         number(values, "age").map(Duration::ofSeconds),
-                        values.getOrDefault("result", "")));
+                        values.getOrDefault("result", ""),
+                        "true".equals(values.get("every_member"))));
     }
 
     private static Optional<Long> number(Map<String, String> values, String name) {
@@ -66,8 +70,19 @@ public record ScheduleStatus(
         return result.equals("ok");
     }
 
+    /** Why the operator cannot rely on a host with the schedule {@code own}, given those of {@code all} hosts. */
+    public static Optional<String> problemOf(Optional<ScheduleStatus> own, Stream<Optional<ScheduleStatus>> all) {
+        if (own.isPresent()) {
+            return own.get().problem();
+        }
+        return all.flatMap(Optional::stream)
+                .filter(ScheduleStatus::everyMember)
+                .findAny()
+                .map(_ -> "this host has no timer, but the schedule is for all members");
+    }
+
     /** Why the operator cannot rely on this schedule; empty if it works. */
-    public Optional<String> problem() {
+    Optional<String> problem() {
         if (!result.isEmpty() && !succeeded()) {
             return Optional.of("the last run failed: " + result);
         }

@@ -22,12 +22,18 @@ import java.util.stream.Collectors;
  * @param every a duration for which there is a {@link #calendar}
  * @param keep how many of the newest snapshots stay, at least 1
  * @param within snapshots younger than this stay too
- * @param upload a directory as rclone names it, {@code REMOTE:PATH}; empty for none
+ * @param everyMember whether it is meant for all members, so that one without it is a problem
  */
 public record SnapshotSchedule(
-        Duration every, Path directory, int keep, Duration within, String upload, Logins logins) {
+        Duration every, Path directory, int keep, Duration within, Upload upload, boolean everyMember, Logins logins) {
 
     private static final ShellScript SCRIPT = ShellScript.file("scheduled-snapshot", "save a snapshot");
+
+    /**
+     * @param location a directory as rclone names it, {@code REMOTE:PATH}; empty for none
+     * @param keep how many of the newest snapshots of each member stay there; empty for all
+     */
+    public record Upload(String location, Optional<Integer> keep) {}
 
     /**
      * @param etcd {@code USER:PASSWORD}, if authentication is enabled
@@ -78,7 +84,9 @@ public record SnapshotSchedule(
                 + variable("directory", directory)
                 + variable("keep", keep)
                 + variable("within", within.toSeconds())
-                + variable("upload", upload)
+                + variable("upload", upload.location())
+                + variable("keep_uploaded", upload.keep().map(String::valueOf).orElse("all"))
+                + variable("every_member", everyMember)
                 + variable("cluster", spec.name())
                 + variable("member", layout.member().name())
                 + variable("programs", spec.etcd().directory())

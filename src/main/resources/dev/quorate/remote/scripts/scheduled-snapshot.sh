@@ -23,16 +23,43 @@ fail() { echo "$1" >&2 && exit 1; }
 ask() { connected "$programs/etcdctl" --dial-timeout 20s "$@"; }
 field() { printf '%s\n' "$2" | sed -n "s/^\"$1\" : //p" | tr -d '"'; }
 
-# Keeps the snapshot $name even if the clock was set back, and $1 others. One with a higher revision than the member has now
-# stays too: the cluster has lost data since, and it may be the last copy.
+# Of the file names on standard input, prints the snapshots of this member except the newest $1. Never prints $name, even if the
+# clock was set back.
+older() {
+    while read -r file; do
+        case $file in "$name") ;; "$cluster-$member"-????????T??????Z.db) echo "$file" ;; esac
+    done | sort -r | tail -n "+$(($1 + 1))"
+}
+
+# Whether the snapshot $1 with the manifest $2 may be deleted. One with a higher revision than the member has now stays: the
+# cluster has lost data since, and it may be the last copy.
+expired() {
+    revision=$(printf '%s\n' "$2" | sed -n 's/.*"revision":\([0-9]*\).*/\1/p')
+    [ -n "$revision" ] || return 1
+    if [ "$revision" -gt "$(field Revision "$state")" ]; then
+        echo "keeping $1: its revision is higher than that of the cluster"
+        return 1
+    fi
+    since=$(date -d "$(printf '%s\n' "$2" | sed -n 's/.*"saved":"\([^"]*\)".*/\1/p')" +%s) || return 1
+    [ $(($(date +%s) - since)) -ge "$within" ]
+}
+
 prune() {
     step="delete old snapshots"
-    printf '%s\n' "$cluster-$member"-????????T??????Z.db | grep -vxF -- "$name" | sort -r | tail -n "+$(($1 + 1))" | while read -r old; do
-        [ -e "./$old.json" ] || continue
-        if [ "$(sed -n 's/.*"revision":\([0-9]*\).*/\1/p' "./$old.json")" -gt "$(field Revision "$state")" ]; then
-            echo "keeping $old: its revision is higher than that of the cluster"
-        elif [ $(($(date +%s) - $(stat -c %Y "./$old"))) -ge "$within" ]; then
-            rm -- "$old" "$old.json"
+    printf '%s\n' *.db | older "$1" | while read -r old; do
+        if [ -e "./$old.json" ] && expired "$old" "$(cat "./$old.json")"; then rm -- "$old" "$old.json"; fi
+    done
+}
+
+# Keeps what the host still has, which the next run would upload again.
+prune_uploaded() {
+    step="delete old snapshots in $upload"
+    case $upload in *[:/]) prefix=$upload ;; *) prefix=$upload/ ;; esac
+    uploaded=$(rclone lsf --files-only -- "$upload")
+    printf '%s\n' "$uploaded" | older $((keep_uploaded - 1)) | while read -r old; do
+        if [ ! -e "./$old" ] && expired "$old" "$(rclone cat -- "$prefix$old.json")"; then
+            rclone deletefile -- "$prefix$old"
+            rclone deletefile -- "$prefix$old.json"
         fi
     done
 }
@@ -89,4 +116,5 @@ step="upload to $upload"
 if [ -n "$upload" ]; then
     command -v rclone >/dev/null || fail "rclone is not installed on the host"
     rclone copy --max-depth 1 --size-only --include "$cluster-$member-????????T??????Z.db*" -- . "$upload"
+    [ "$keep_uploaded" = all ] || prune_uploaded
 fi

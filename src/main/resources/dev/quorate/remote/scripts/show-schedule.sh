@@ -11,5 +11,5 @@ for file in "$directory/$cluster-$member"-????????T??????Z.db; do
     newest=$file
 done
 [ "$count" = 0 ] || echo "age=$(($(date +%s) - $(stat -c %Y "$newest")))"
-printf '%s\n' "every=$every" "directory=$directory" "upload=$upload" "count=$count" \
+printf '%s\n' "every=$every" "directory=$directory" "upload=$upload" "count=$count" "every_member=${every_member:-}" \
     "timer=$(systemctl is-active -- "$3") $(systemctl is-enabled -- "$3")" "result=$(head -n 1 "$2" 2>/dev/null)"
