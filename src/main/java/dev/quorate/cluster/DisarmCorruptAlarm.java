@@ -2,7 +2,6 @@ package dev.quorate.cluster;
 
 import dev.quorate.etcd.Alarm;
 import dev.quorate.etcd.EtcdClient;
-import dev.quorate.health.MemberState;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
@@ -30,10 +29,7 @@ record DisarmCorruptAlarm(RunningCluster cluster) implements Step {
         try (EtcdClient client = cluster.connect()) {
             // Even listing alarms goes through raft. A request that is forwarded to a dead leader is never answered.
             new Polling(cluster.patience().pause(), ELECTION, cluster.patience().interval())
-                    .until(() -> RunningCluster.look(client)
-                            .leader()
-                            .filter(MemberState::healthy)
-                            .isPresent());
+                    .until(() -> RunningCluster.isLed(client));
             return raised(client).isEmpty() ? StepState.done() : StepState.needed("it stops reads and writes");
         }
     }

@@ -54,4 +54,9 @@ public interface EtcdClient extends AutoCloseable {
 
     @Override
     void close();
+
+    /** Where results are kept that need not be asked for again; empty unless this is the client of a dry run. */
+    default Optional<Observations> observations() {
+        return Optional.empty();
+    }
 }

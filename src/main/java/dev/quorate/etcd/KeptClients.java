@@ -14,24 +14,38 @@ import java.util.Optional;
 public final class KeptClients implements EtcdClientFactory, AutoCloseable {
 
     private final EtcdClientFactory clients;
-    private final Map<EtcdSettings, EtcdClient> kept = new LinkedHashMap<>();
+    private final Map<EtcdSettings, Lent> kept = new LinkedHashMap<>();
+
+    private final boolean dryRun;
 
     public KeptClients(EtcdClientFactory clients) {
+        this(clients, false);
+    }
+
+    private KeptClients(EtcdClientFactory clients, boolean dryRun) {
         this.clients = clients;
+        this.dryRun = dryRun;
+    }
+
+    /** Clients that keep their {@link Observations}. */
+    public static KeptClients forDryRun(EtcdClientFactory clients) {
+        return new KeptClients(clients, true);
     }
 
     @Override
     public synchronized EtcdClient connect(EtcdSettings settings) {
-        return new Lent(kept.computeIfAbsent(settings, clients::connect));
+        return kept.computeIfAbsent(
+                settings,
+                _ -> new Lent(clients.connect(settings), dryRun ? Optional.of(new Observations()) : Optional.empty()));
     }
 
     @Override
     public synchronized void close() {
-        kept.values().forEach(EtcdClient::close);
+        kept.values().forEach(lent -> lent.client().close());
         kept.clear();
     }
 
-    private record Lent(EtcdClient client) implements EtcdClient {
+    private record Lent(EtcdClient client, Optional<Observations> observations) implements EtcdClient {
 
         @Override
         public List<Endpoint> endpoints() {

@@ -7,6 +7,7 @@ import dev.quorate.etcd.EtcdSettings.Timeouts;
 import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.etcd.Member;
 import dev.quorate.etcd.MemberList;
+import dev.quorate.etcd.Observations;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
@@ -61,7 +62,9 @@ public final class ClusterProbe {
 
     /** Checks a cluster, and waits longer for slow members than for dead ones. */
     public static ProbeResult look(EtcdClient client, LookTime time) throws InterruptedException {
-        return new ClusterProbe(client, time).look();
+        Observations.Question<ProbeResult> probe = () -> new ClusterProbe(client, time).look();
+        Optional<Observations> seen = client.observations();
+        return seen.isPresent() ? seen.get().once(time, ProbeResult.class, probe) : probe.ask();
     }
 
     /**

@@ -160,7 +160,7 @@ public final class OperationRunner {
 
     private PlanReport preview(KnownCluster cluster, ClusterOperation operation, String timestamp) {
         try (Hosts open = hosts.open(cluster.spec());
-                KeptClients clients = new KeptClients(tools.clients())) {
+                KeptClients clients = KeptClients.forDryRun(tools.clients())) {
             Function<NodeSpec, Host> readOnly = member -> new ReadOnlyHost(open.of(member));
             List<NodeLayout> members = cluster.layouts(readOnly);
             PlanRunner runner = new PlanRunner(tools.clock(), HOSTS_AT_ONCE);

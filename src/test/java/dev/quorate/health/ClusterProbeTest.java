@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.etcd.Alarm;
 import dev.quorate.etcd.Endpoint;
+import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.etcd.KeptClients;
 import dev.quorate.etcd.Quorum;
 import dev.quorate.session.Reply;
 import dev.quorate.testing.FakeCluster;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -263,5 +266,25 @@ class ClusterProbeTest {
         ProbeResult look = ClusterProbe.look(cluster, SOON);
         assertThat(look).isInstanceOf(ClusterState.class);
         return (ClusterState) look;
+    }
+
+    @Test
+    void probesOnceInADryRunAndEveryTimeOtherwise() throws Exception {
+        FakeCluster cluster = three("http://a:2379").answering("http://a:2379", 1, 1, 90);
+        var settings = new EtcdSettings(
+                cluster.endpoints(),
+                EtcdSettings.Tls.NONE,
+                Optional.empty(),
+                EtcdSettings.Timeouts.DEFAULT,
+                EtcdSettings.KeepAlive.DEFAULT);
+        Duration limit = Duration.ofSeconds(2);
+
+        try (KeptClients dry = KeptClients.forDryRun(_ -> cluster);
+                KeptClients real = new KeptClients(_ -> cluster)) {
+            assertThat(ClusterProbe.look(dry.connect(settings), limit))
+                    .isSameAs(ClusterProbe.look(dry.connect(settings), limit));
+            assertThat(ClusterProbe.look(real.connect(settings), limit))
+                    .isNotSameAs(ClusterProbe.look(real.connect(settings), limit));
+        }
     }
 }

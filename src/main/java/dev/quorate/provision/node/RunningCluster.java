@@ -53,7 +53,8 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
         return client.membership().list(isLed(client)).members();
     }
 
-    private static boolean isLed(EtcdClient client) {
+    /** Whether one of the endpoints is the leader now. */
+    public static boolean isLed(EtcdClient client) {
         return client.endpoints().stream().anyMatch(endpoint -> leads(client, endpoint));
     }
 
