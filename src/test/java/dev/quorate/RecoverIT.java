@@ -9,6 +9,8 @@ import dev.quorate.remote.Host;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.time.Polling;
+import dev.quorate.time.Sleeper;
 import dev.quorate.x509.Certificate;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -114,6 +116,28 @@ class RecoverIT {
         cluster.host(leader).services().kill("etcd");
 
         assertThat(type("recover member " + leader + " --yes; get kept")).contains(VALUE);
+    }
+
+    @Test
+    @Order(2)
+    void findsAndRejoinsAMemberThatWasForcedIntoAClusterWithTheSameId() throws Exception {
+        String id = Long.toHexString(cluster.state().clusterId());
+        Host host = cluster.host("etcd3");
+        Path configuration = host.root().resolve("etc/etcd/etcd.conf.yml");
+        // Out of reach of the others, which would exit when it tells them that they were removed.
+        Files.writeString(
+                configuration,
+                Files.readString(configuration).replaceAll("(listen-peer-urls.*:)\\d+", "$1" + 0)
+                        + "force-new-cluster: true\n");
+        host.services().restart("etcd");
+        new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofSeconds(1))
+                .until(() -> run("recover").output().contains(id + ": etcd3"));
+
+        assertThat(run("recover").output()).contains(id + ": etcd1, etcd2", id + ": etcd3");
+        type(advice("split: the members belong to different clusters") + " --yes");
+
+        assertThat(type("recover; get kept")).contains("healthy", VALUE);
+        assertThat(configuration).content().doesNotContain("force-new-cluster");
     }
 
     @Test

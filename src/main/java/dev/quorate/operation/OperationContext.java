@@ -159,7 +159,11 @@ public record OperationContext(
     public EtcdSettings settings(List<NodeLayout> members) {
         List<NodeSpec> served = members.stream().map(NodeLayout::member).toList();
         ClusterSpec serving = served.isEmpty() ? spec() : spec().withMembers(served);
-        EtcdSettings settings = ClientSettings.of(serving, home(), pki(), saved);
+        EtcdSettings known = ClientSettings.of(serving, home(), pki(), saved);
+        // The saved connection to an adopted cluster has the endpoints of the other members too.
+        EtcdSettings settings = known.withEndpoints(known.endpoints().stream()
+                .filter(endpoint -> serving.hasHost(endpoint.host()) || !spec().hasHost(endpoint.host()))
+                .toList());
         return saved.login(spec().name()).map(settings::withCredentials).orElse(settings);
     }
 

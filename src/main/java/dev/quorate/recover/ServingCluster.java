@@ -103,12 +103,30 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
         boolean damaged = !evidence.members(MemberCondition.DAMAGED::equals).isEmpty();
         return found(
                 damaged ? ClusterCondition.CORRUPT : ClusterCondition.DEGRADED,
-                List.of(),
+                aheadOfCluster(),
                 broken.stream()
                         .sorted(Comparator.comparing(evidence::conditionOf))
                         .map(member -> members.of(member, evidence.conditionOf(member)))
                         .distinct()
                         .toList());
+    }
+
+    /** A member that is started with force-new-cluster removes the others, even if they have writes that it lacks. */
+    private List<String> aheadOfCluster() {
+        long served = state.members().stream()
+                .flatMap(member -> member.status().stream())
+                .mapToLong(status -> status.header().revision())
+                .max()
+                .orElse(0);
+        return evidence.members(MemberCondition.NOT_LISTED::equals).stream()
+                .flatMap(member -> member
+                        .data()
+                        .filter(data -> data.revision() > served)
+                        .map(data ->
+                                "%s has revision %d, the cluster only %d: rebuilding it gives up those writes; 'snapshot diff' with a copy of its member/snap/db shows them"
+                                        .formatted(member.name(), data.revision(), served))
+                        .stream())
+                .toList();
     }
 
     private Optional<Assessment> cutOff(List<MemberEvidence> minority) {

@@ -48,6 +48,11 @@ public record ClusterSpec(
         return members.stream().filter(member -> member.name().equals(wanted)).findFirst();
     }
 
+    /** Whether {@code host} is an address or a name of a member. */
+    public boolean hasHost(String host) {
+        return members.stream().anyMatch(member -> member.isAt(host));
+    }
+
     /** How the ports of members are secured. */
     public ConfigurationSpec.TlsSpec tls() {
         return configuration.tls();

@@ -4,6 +4,7 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A member and the host it runs on.
@@ -42,6 +43,11 @@ public record NodeSpec(
     /** The DNS name to advertise: the first of {@code names}, or else the member's name. */
     public String dnsName() {
         return names.isEmpty() ? name : names.getFirst();
+    }
+
+    /** Whether {@code urlHost} is one of its addresses or names. */
+    public boolean isAt(String urlHost) {
+        return Stream.of(List.of(address, dnsName()), names, publicNames).anyMatch(each -> each.contains(urlHost));
     }
 
     public NodeSpec withHost(Optional<String> newHost) {

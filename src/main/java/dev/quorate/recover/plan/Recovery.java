@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** What all recoveries have in common: which members take part, how they are told apart, and how long they take. */
 final class Recovery {
@@ -127,16 +126,10 @@ final class Recovery {
                         ? member.move().orElseThrow().formerClientUrls().stream()
                                 .map(Endpoint::new)
                         : context.settings(List.of(member)).endpoints().stream()
-                                .filter(endpoint -> isOf(member.member(), endpoint)))
+                                .filter(endpoint -> member.member().isAt(endpoint.host())))
                 .toList();
         RunningCluster all = context.etcd(members);
         return new RunningCluster(all.name(), all.clients(), all.settings().withEndpoints(endpoints), all.patience());
-    }
-
-    /** The saved connection to an adopted cluster has the endpoints of all members. */
-    private static boolean isOf(NodeSpec member, Endpoint endpoint) {
-        return Stream.of(List.of(member.address(), member.dnsName()), member.names(), member.publicNames())
-                .anyMatch(names -> names.contains(endpoint.host()));
     }
 
     private static boolean hasOtherHost(NodeLayout member) {

@@ -51,7 +51,18 @@ public record MoveLeader(String member, RunningCluster cluster) implements Step 
     private static Optional<Endpoint> endpoint(ClusterState state, String member) {
         return state.leader()
                 .filter(leader -> isCalled(leader, member) && leader.status().isPresent())
+                .filter(leader -> !isSplitOff(state, leader))
                 .flatMap(MemberState::endpoint);
+    }
+
+    /** Whether a majority does not follow it, as after force-new-cluster on this member alone, which keeps all IDs. */
+    private static boolean isSplitOff(ClusterState state, MemberState leader) {
+        return state.members().stream()
+                        .filter(MemberState::votes)
+                        .flatMap(other -> other.status().stream())
+                        .filter(status -> status.leader() != leader.member().id())
+                        .count()
+                >= state.votes().needed();
     }
 
     /** Moves the leadership away from {@code member}. Does nothing if it is not the leader, or if no other member can lead. */
