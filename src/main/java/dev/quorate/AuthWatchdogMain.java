@@ -1,12 +1,12 @@
 package dev.quorate;
 
-import dev.quorate.access.AuthWatchdog;
+import dev.quorate.access.AccessFeature;
 import dev.quorate.etcd.grpc.JetcdClients;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The program of an {@link AuthWatchdog}. */
+/** The program of the process that undoes the trial of {@code auth enable} if the console is killed. */
 public final class AuthWatchdogMain {
 
     private AuthWatchdogMain() {}
@@ -14,7 +14,7 @@ public final class AuthWatchdogMain {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         LibraryLog.discard();
         try {
-            AuthWatchdog.serve(new JetcdClients(), System.in, System.out);
+            AccessFeature.runWatchdog(new JetcdClients(), System.in, System.out);
         } finally {
             System.exit(0);
         }

@@ -1,8 +1,12 @@
 package dev.quorate.access;
 
 import dev.quorate.command.CommandGroup;
+import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.List;
 
 /**
@@ -19,5 +23,11 @@ public record AccessFeature(SharedServices shared, List<String> watchdog) implem
                 new UserCommands(shared.connections()),
                 new RoleCommands(shared.connections()),
                 new AccessCommands(shared.connections()));
+    }
+
+    /** Does the work of the process that {@code watchdog} starts. */
+    public static void runWatchdog(EtcdClientFactory clients, InputStream fromConsole, OutputStream toConsole)
+            throws IOException, InterruptedException {
+        AuthWatchdog.serve(clients, fromConsole, toConsole);
     }
 }

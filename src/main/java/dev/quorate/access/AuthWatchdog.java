@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * A second process that disables authentication if the console is killed or suspended during the trial of {@code auth enable}.
  * It gets its passwords through a pipe, and learns of the console's end when the kernel closes that pipe. It cannot help if this machine fails.
  */
-public final class AuthWatchdog implements AutoCloseable {
+final class AuthWatchdog implements AutoCloseable {
 
     private static final int READY = 1;
     private static final int COUNT_DOWN = 2;
@@ -99,7 +99,7 @@ public final class AuthWatchdog implements AutoCloseable {
     }
 
     /** The watchdog's side: returns when it is dismissed or has undone the trial. */
-    public static void serve(EtcdClientFactory clients, InputStream fromConsole, OutputStream toConsole)
+    static void serve(EtcdClientFactory clients, InputStream fromConsole, OutputStream toConsole)
             throws IOException, InterruptedException {
         DataInputStream orders = new DataInputStream(fromConsole);
         AuthTrial trial = new AuthTrial(clients, PipedSettings.read(orders), orders.readUTF());

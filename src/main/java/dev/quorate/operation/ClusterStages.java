@@ -11,7 +11,6 @@ import dev.quorate.provision.found.CompareCertificates;
 import dev.quorate.provision.node.FirewallRule;
 import dev.quorate.provision.node.JoiningMember;
 import dev.quorate.provision.node.MemberMove;
-import dev.quorate.provision.node.NodeDirectory;
 import dev.quorate.provision.node.NodeFile;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.node.RunningCluster;
@@ -182,19 +181,7 @@ public final class ClusterStages {
 
     /** Creates the directories of members. */
     public Stage prepareDirectories() {
-        return Stage.parallel(reached, layout -> new PrepareDirectories(layout.host(), directories(layout)));
-    }
-
-    /** The members of an adopted cluster keep the owners and modes of theirs, and get only those that their files lack. */
-    private List<NodeDirectory> directories(NodeLayout layout) {
-        if (layout.joins() || !cluster.home().isAdopted()) {
-            return layout.directories();
-        }
-        return layout.directories().stream()
-                .map(NodeDirectory::path)
-                .filter(path -> !path.equals(layout.node().dataDirectory()))
-                .map(NodeDirectory::shared)
-                .toList();
+        return Stage.parallel(reached, layout -> new PrepareDirectories(layout.host(), cluster.directories(layout)));
     }
 
     public Stage distributeCertificates() {

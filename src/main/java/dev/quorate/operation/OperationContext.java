@@ -9,6 +9,7 @@ import dev.quorate.plan.Stage;
 import dev.quorate.provision.found.CheckAuthority;
 import dev.quorate.provision.node.MemberMove;
 import dev.quorate.provision.node.Node;
+import dev.quorate.provision.node.NodeDirectory;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.provision.step.host.KeepRecord;
@@ -253,5 +254,17 @@ public record OperationContext(
                 .filter(members::contains)
                 .toList();
         return new KeepRecord(tools.here(), REMEMBER_MEMBERS, home().joined(), JoinedMembers.text(inOrder));
+    }
+
+    /** The directories to prepare. The members of an adopted cluster keep the owners and modes of theirs, and get only those that their files lack. */
+    List<NodeDirectory> directories(NodeLayout layout) {
+        if (layout.joins() || !home().isAdopted()) {
+            return layout.directories();
+        }
+        return layout.directories().stream()
+                .map(NodeDirectory::path)
+                .filter(path -> !path.equals(layout.node().dataDirectory()))
+                .map(NodeDirectory::shared)
+                .toList();
     }
 }
