@@ -57,7 +57,7 @@ final class PkiExchangeCommands implements CommandGroup {
 
     private static final String EXPORT_DETAILS = """
         --format kubeadm writes etcd/ca.crt, apiserver-etcd-client.crt and its key, as kubeadm needs them for an external etcd.
-            'pki renew --install' and 'pki rotate-ca' write the exported files again, except PKCS#12.
+        'pki renew --install' and 'pki rotate-ca' write the exported files again, except PKCS#12.
 
           pki export root --format pkcs12 --to root.p12
           pki export apiserver-etcd-client --format kubeadm --to kubernetes-pki

@@ -33,12 +33,11 @@ final class RotationCommands implements CommandGroup {
           2. all certificates are signed again by the new CA, with the keys they have, and put onto the hosts
           3. members no longer trust the old CA; they are restarted one at a time
         Before step 2 clients elsewhere must trust both, before step 3 they need certificates of the new CA. Bundles written by 'pki export' on this machine are updated in each step: stop after it with --until-step, \
-            copy them to the clients, and go on.
-            If it is
-        interrupted, run it again. If the CA has already expired, all is done at once.
+        copy them to the clients, and go on.
+        If it is interrupted, run it again. If the CA has already expired, all is done at once.
           pki rotate-ca prod
           pki rotate-ca prod --until-step 1
-              pki rotate-ca prod --dry-run\
+          pki rotate-ca prod --dry-run\
         """;
 
     private static final Flag<Integer> UNTIL = Flag.value(

@@ -65,7 +65,7 @@ final class ClusterHelp {
         The addresses, ports and data directory of a running cluster can be changed in the file too. Members then move \
         one at a time: the others learn the new address, the data is moved, the member is restarted. To move a member \
         to another host, use 'cluster migrate'. To rename a member, change its name and keep its address: it is \
-            restarted, and keeps its id and its data.
+        restarted, and keeps its id and its data.
 
         If the cluster is already running, hosts that cannot be reached or are not suitable are left out, and the \
         rest is done. To create a cluster, all hosts are needed. The exit status is 0 if everything matches the \
@@ -127,7 +127,7 @@ final class ClusterHelp {
     static final String ADOPT = """
         Gets the members from the cluster you are connected to, then inspects each host by SSH: the unit that starts \
         etcd, its configuration files, programs or packages, user, certificates and firewall rules. \
-            Nothing is changed, and private keys are not \
+        Nothing is changed, and private keys are not \
         read. Differences between members and problems are reported. The connection is saved as a context with the \
         cluster's name.
 
@@ -150,7 +150,7 @@ final class ClusterHelp {
         member that is down is started.
 
         If it is interrupted, run it again within an hour: members that were restarted already are left alone. See also \
-            'cluster pause', 'cluster resume' and 'cluster abort'.
+        'cluster pause', 'cluster resume' and 'cluster abort'.
 
         Examples:
           cluster restart prod

@@ -33,11 +33,11 @@ public final class DoctorCommands implements CommandGroup {
                 .answeredByMembers()
                 .details("""
                     Checks votes, member lists, data hashes, alarms, space, leases, certificates and known bugs of the \
-                        versions in use, and applies etcd's Prometheus alert rules to the members' metrics. With a cluster \
-                        file it also checks the hosts: connections between them, clocks, free disk space, differences from \
-                        the file, a leftover force-new-cluster, and the age of snapshots. Changes nothing.
+                    versions in use, and applies etcd's Prometheus alert rules to the members' metrics. With a cluster \
+                    file it also checks the hosts: connections between them, clocks, free disk space, differences from \
+                    the file, a leftover force-new-cluster, and the age of snapshots. Changes nothing.
 
-                        Members measure their network only every 30 s: to see a recent slowdown, use a longer period.
+                    Members measure their network only every 30 s: to see a recent slowdown, use a longer period.
 
                     The worst comes first. The exit status is 1 if something must be fixed.
 

@@ -58,13 +58,13 @@ final class TxnLine {
 
                     Grammar:
 
-                          comparison = TARGET("KEY") OPERATOR "VALUE"
-                          TARGET     = value | version | create | mod | lease
-                          OPERATOR   = "=" | "!=" | "<" | ">", with a blank on each side
-                          request    = a get, put or del line, with its flags
+                      comparison = TARGET("KEY") OPERATOR "VALUE"
+                      TARGET     = value | version | create | mod | lease
+                      OPERATOR   = "=" | "!=" | "<" | ">", with a blank on each side
+                      request    = a get, put or del line, with its flags
 
-                        create and mod are revisions, and are 0 if the key does not exist. A lease is hexadecimal. \
-                        Double quotes allow the escapes of Go, such as \\n and \\x00.
+                    create and mod are revisions, and are 0 if the key does not exist. A lease is hexadecimal. \
+                    Double quotes allow the escapes of Go, such as \\n and \\x00.
                     """)
                 .flags(INTERACTIVE, COMPARE, THEN, ELSE)
                 .readsInput()

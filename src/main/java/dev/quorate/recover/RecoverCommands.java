@@ -53,11 +53,11 @@ final class RecoverCommands implements CommandGroup {
                     else is possible. Changes nothing.
 
                     Works without a quorum, and if members or hosts are gone. Without a cluster file it asks the \
-                            endpoints or, with --hosts, uses nothing but SSH. The exit status is 0 if the cluster is healthy.
+                    endpoints or, with --hosts, uses nothing but SSH. The exit status is 0 if the cluster is healthy.
 
                       recover
                       recover prod
-                              recover --hosts 10.0.0.1,10.0.0.2 --ssh-user root\
+                      recover --hosts 10.0.0.1,10.0.0.2 --ssh-user root\
                     """)
                         .runs(this::assess),
                 command("recover collect", "Saves logs, configurations and status of a cluster in one file")

@@ -44,10 +44,10 @@ public final class SnapshotCommands implements CommandGroup {
                         .sends("Maintenance.Snapshot")
                         .answeredByMembers()
                         .details("""
-                                With several endpoints, the members' hashes are compared first, and the most advanced healthy
-                                follower is used; @etcd2 before the command chooses a member. The file appears only when it is
-                                complete and verified; until then the data is in FILE.part, which is removed if anything fails.
-                                FILE.json describes the cluster it was taken from.
+                            With several endpoints, the members' hashes are compared first, and the most advanced healthy
+                            follower is used; @etcd2 before the command chooses a member. The file appears only when it is
+                            complete and verified; until then the data is in FILE.part, which is removed if anything fails.
+                            FILE.json describes the cluster it was taken from.
 
                               snapshot save backup.db
                             """)

@@ -56,7 +56,7 @@ public final class UpgradeCommands implements CommandGroup {
                             first member is restarted. Options in the cluster file get the names of the new version. Before the \
                             last member you are asked again: until then members can go back with 'cluster downgrade' at once.
 
-                                With etcd from packages, the hosts' package sources must offer each version; apt or dnf installs it.
+                            With etcd from packages, the hosts' package sources must offer each version; apt or dnf installs it.
 
                             If it is interrupted, run it again.
 
