@@ -1,5 +1,6 @@
 package dev.quorate;
 
+import dev.quorate.testing.terminal.TerminalDriver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,6 +64,14 @@ final class BuiltProgram {
     /** Starts it with nothing to read, and what it says in files. */
     Process start(Path output, Path error, String... words) throws IOException {
         return started(command(words), output, error);
+    }
+
+    /** The console on a terminal, in its home. */
+    TerminalDriver.Builder console() {
+        TerminalDriver.Builder console = TerminalDriver.program(PROGRAM).directory(home);
+        return console.environment("QUORATE_HOME", home.resolve("quorate").toString())
+                .environment("HOME", home.toString())
+                .environment("SSH_AUTH_SOCK", null);
     }
 
     private ProcessBuilder command(String... words) {

@@ -12,8 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -27,12 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The examples in help, on one practice cluster. All are explained, which is a dry run of those that change something. Those
- * that need no other hosts and no terminal, and end soon, are also run.
+ * that need no other hosts and no terminal, and end soon, are also run; {@link TypedExamplesE2E} runs the others.
  */
 @Timeout(600)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HelpExamplesE2E {
-    private static final Pattern EXAMPLES_OF = Pattern.compile("(?m)^= ([a-z -]*[a-z])([ \\d]*)$");
 
     @TempDir
     private static Path home;
@@ -88,9 +85,8 @@ class HelpExamplesE2E {
     @Test
     @Order(3)
     void examplesRun() throws Exception {
-        String script = EXAMPLES_OF
-                .matcher(Files.readString(EveryStatement.SCRIPTS.resolve("examples.txt")))
-                .replaceAll(line -> Matcher.quoteReplacement(examples(line.group(1), line.group(2))));
+        String script = ExampleScript.RUN.text(
+                catalog, example -> example.startsWith("cluster init") ? example : local(example));
 
         BuiltProgram.Result result = run(script.replace("694d77aa9e38260f", "$lease"));
 
@@ -98,15 +94,6 @@ class HelpExamplesE2E {
                 .as(result.error())
                 .isEmpty();
         assertThat(result.status()).isZero();
-    }
-
-    private static String examples(String command, String numbers) {
-        List<String> all = HelpExamples.of(catalog.find(command).orElseThrow());
-        Stream<String> chosen = numbers.isEmpty()
-                ? all.stream()
-                : Stream.of(numbers.strip().split(" ")).map(number -> all.get(Integer.parseInt(number) - 1));
-        return chosen.map(example -> command.equals("cluster init") ? example : local(example))
-                .collect(Collectors.joining("\n"));
     }
 
     /** The example with the names, addresses, paths and revisions of this test. */

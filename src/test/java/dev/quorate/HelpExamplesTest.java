@@ -8,7 +8,11 @@ import dev.quorate.shell.line.Binder;
 import dev.quorate.shell.line.Lexed;
 import dev.quorate.shell.line.Lexer;
 import dev.quorate.shell.line.SourceText;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +38,28 @@ class HelpExamplesTest {
                         .flatMap(command -> HelpExamples.of(command).stream())
                         .filter(example -> !isValid(example, binder)))
                 .as("invalid examples; a remark belongs after #")
+                .isEmpty();
+    }
+
+    @Test
+    void anExampleOfEveryCommandIsRun() throws IOException {
+        Set<String> run = new HashSet<>(ExampleScript.RUN.commands());
+        run.addAll(ExampleScript.TYPED.commands());
+
+        assertThat(Catalogs.real(home).commands().stream()
+                        .filter(command -> !command.hidden() && !run.contains(command.words()))
+                        .map(CommandSpec::words))
+                .as("commands to add to examples.txt or typed-examples.txt")
+                .isEmpty();
+    }
+
+    @Test
+    void helpHasNoIndentationOfTheSourceCode() {
+        Pattern indented = Pattern.compile("^ {3,}[^ -]|^\\S.* {3}");
+
+        assertThat(Catalogs.real(home).commands().stream()
+                        .flatMap(command -> command.details().lines())
+                        .filter(indented.asPredicate()))
                 .isEmpty();
     }
 
