@@ -19,6 +19,7 @@ import dev.quorate.shell.run.Streams;
 import dev.quorate.shell.script.Script;
 import dev.quorate.shell.script.ScriptReader;
 import dev.quorate.shell.script.ScriptRunner;
+import dev.quorate.shell.terminal.Memory;
 import dev.quorate.shell.terminal.ProcessScreen;
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,7 @@ public final class QuorateApplication {
     }
 
     public static void main(String[] arguments) {
+        Memory.limitGrowth();
         System.exit(GracefulShutdown.guarding(() -> run(arguments)));
     }
 
