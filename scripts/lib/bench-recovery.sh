@@ -41,8 +41,17 @@ recovery_loop() {
     for name in $(hosts_names 3); do recovery_etcdctl "$name" endpoint health; done
 }
 
+# Times a restore, which must bring a deleted key back.
+recovery_timed() {
+    local name
+    for name in $(hosts_names 3); do hosts_ssh "$name" 'rm -rf /var/lib/etcd.parked-* /var/lib/etcd.old'; done
+    recovery_etcdctl etcd1 del data/1 >/dev/null
+    once "$@"
+    recovery_check
+}
+
 recovery_rows() {
-    local number name loop ours
+    local number name ours
     recovery_cluster 3
     for number in $(seq 100); do head -c 1M /dev/urandom | recovery_etcdctl etcd1 put "data/$number" >/dev/null; done
     recovery_etcdctl etcd1 snapshot save "$work/recovery.db" >/dev/null 2>&1
@@ -50,13 +59,11 @@ recovery_rows() {
     ours=$(once "$quorate" recover force-new-cluster --yes)
     recovery_check
     row "one survivor of three with 100 MiB to three voters" "" "$ours"
-    for name in $(hosts_names 3); do hosts_ssh "$name" 'rm -rf /var/lib/etcd.parked-*'; done
-    loop=$(once recovery_loop)
-    recovery_check
-    recovery_etcdctl etcd1 del data/1 >/dev/null
-    ours=$(once "$quorate" recover restore "$work/recovery.db" --yes)
-    recovery_check
-    row "restore of 100 MiB on three hosts (beside a shell loop)" "$loop" "$ours"
+    for _ in 1 2 3; do
+        recovery_timed recovery_loop >>"$work/loops"
+        recovery_timed "$quorate" recover restore "$work/recovery.db" --yes >>"$work/restores"
+    done
+    row "restore of 100 MiB on three hosts (beside a shell loop)" "$(middle <"$work/loops")" "$(middle <"$work/restores")"
 }
 
 # The empty line only makes up the two that at_prompt wants.
