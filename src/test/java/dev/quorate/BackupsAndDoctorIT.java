@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -185,6 +186,18 @@ class BackupsAndDoctorIT {
 
     @Test
     @Order(7)
+    void afterTheLossOfAllDataRecoverFindsTheSnapshotsOnTheHosts() throws IOException {
+        List.of("etcd1", "etcd2")
+                .forEach(host -> hosts.run(host, "sh", "-c", "systemctl stop etcd; rm -r /var/lib/etcd/member"));
+        Files.move(home.resolve("clusters/prod/snapshots"), home.resolve("elsewhere"));
+
+        assertThat(run("recover").output()).contains("data lost", "do: snapshot copy etcd2:");
+        succeed("snapshot", "copy", "etcd2:");
+        assertThat(run("recover").output()).contains("do: recover restore prod-etcd2-");
+    }
+
+    @Test
+    @Order(8)
     void removingTheScheduleOrTheClusterLeavesOnlyTheSnapshots() {
         succeed("snapshot", "schedule", "remove", "--member=etcd1");
         assertThat(succeed("snapshot", "schedule", "status")).contains("etcd1, no schedule", "etcd2, ok");

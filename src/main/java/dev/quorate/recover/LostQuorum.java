@@ -8,12 +8,14 @@ import dev.quorate.health.SizeLog;
 import dev.quorate.operation.LastSnapshot;
 import dev.quorate.output.Quoting;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -22,6 +24,9 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** A manifest has the time at which saving began, a file that at which it ended. */
+    private static final Duration SAME_SNAPSHOT = Duration.ofMinutes(1);
 
     Assessment assess() {
         if (!evidence.hosts()) {
@@ -191,11 +196,32 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
                         "recover restore FILE" + evidence.scope() + without(),
                         "from a snapshot that is kept elsewhere; there is none on this machine"));
         List<Advice> advice = new ArrayList<>();
+        fetchScheduled().ifPresent(advice::add);
         advice.add(new Advice(restore.command(), ifGone(silent) + restore.effect()));
         if (!silent.isEmpty()) {
             advice.add(startFirst(silent));
         }
         return assessment(ClusterCondition.DATA_LOST, advice);
+    }
+
+    /** Advice to copy the newest scheduled snapshot, unless this machine has one that is about as new. */
+    private Optional<Advice> fetchScheduled() {
+        Instant covered = evidence.snapshot()
+                .map(last -> last.saved().plus(SAME_SNAPSHOT))
+                .orElse(Instant.MIN);
+        return evidence.members().stream()
+                .flatMap(
+                        member -> member
+                                .findings()
+                                .flatMap(MemberFindings::lastBackup)
+                                .map(saved -> Map.entry(member.name(), saved))
+                                .stream())
+                .max(Map.Entry.comparingByValue())
+                .filter(newest -> newest.getValue().isAfter(covered))
+                .map(newest -> new Advice(
+                        "snapshot copy " + newest.getKey() + ":" + evidence.context(),
+                        "fetches the newest scheduled snapshot, saved %s; then run recover again"
+                                .formatted(time(newest.getValue()))));
     }
 
     private static String ifGone(List<MemberEvidence> silent) {

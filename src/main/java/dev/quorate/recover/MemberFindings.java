@@ -11,10 +11,12 @@ import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.LogReason;
 import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.schedule.ScheduleStatus;
 import dev.quorate.remote.ServiceStatus.State;
 import dev.quorate.x509.Certificate;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +27,15 @@ import java.util.Optional;
  * @param data empty if it has none
  * @param reason the fatal line at the end of its log, if its process ended with one; else empty
  * @param differences the files that are not as the cluster file wants them
+ * @param lastBackup the time of the newest scheduled snapshot on its host; read only if it has no data to start with
  */
 record MemberFindings(
         Optional<DataDirectory> data,
         String reason,
         List<String> differences,
         CertificateFindings certificates,
-        MemberInstallation installation) {
+        MemberInstallation installation,
+        Optional<Instant> lastBackup) {
 
     MemberFindings {
         differences = List.copyOf(differences);
@@ -43,12 +47,16 @@ record MemberFindings(
         PkiStore store = cluster.pki(clock);
         List<Certificate> authorities =
                 store.hasAuthority() ? store.authorityChain().certificates() : List.of();
+        Optional<DataDirectory> data = data(node);
         return new MemberFindings(
-                data(node),
+                data,
                 service == State.DEAD ? LogReason.fatal(node).orElse("") : "",
                 cluster.isNew() ? List.of() : differences(layout, cluster.home().isAdopted()),
                 CertificateFindings.of(layout, authorities, clock.instant()),
-                MemberInstallation.of(node, service));
+                MemberInstallation.of(node, service),
+                data.filter(DataDirectory::startable).isPresent()
+                        ? Optional.empty()
+                        : ScheduleStatus.of(layout).flatMap(ScheduleStatus::age).map(clock.instant()::minus));
     }
 
     private static Optional<DataDirectory> data(Node node) throws InterruptedException {

@@ -234,7 +234,8 @@ final class BrokenCluster {
                 reason,
                 differences,
                 new CertificateFindings(List.of(), List.of()),
-                new MemberInstallation(EtcdVersion.parse("3.5.30"), 0, List.of()));
+                new MemberInstallation(EtcdVersion.parse("3.5.30"), 0, List.of()),
+                Optional.empty());
     }
 
     private static Optional<DataDirectory> data(long term, long index, Optional<String> damage) {
