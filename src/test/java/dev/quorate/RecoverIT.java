@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One real cluster goes through one disaster after another, and is repaired each time by what {@code recover} says to type. */
 @Timeout(300)
@@ -89,6 +91,20 @@ class RecoverIT {
             Files.move(inUse, pki);
         }
         assertThat(type("get kept")).contains(VALUE);
+    }
+
+    @ParameterizedTest
+    @Order(1)
+    @CsvSource({
+        "snapshot list s3://bucket/etcd, rclone config",
+        "snapshot save s3://bucket/a.db, send it with snapshot copy",
+        "recover restore etcd1:/a.db, fetch it first",
+        "snapshot list pom.xml, is a file",
+        "recover restore a.db --bump-revision=-5, must be from 0",
+        "runbook quorum, quorum-lost"
+    })
+    void saysWhatToTypeInstead(String line, String hint) {
+        assertThat(run(line).error()).anyMatch(each -> each.contains(hint));
     }
 
     @Test

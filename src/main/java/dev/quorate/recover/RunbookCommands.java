@@ -10,6 +10,7 @@ import dev.quorate.failure.Nearest;
 import dev.quorate.failure.OperatorException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** {@code runbook}. */
 final class RunbookCommands implements CommandGroup {
@@ -45,7 +46,11 @@ final class RunbookCommands implements CommandGroup {
                         name, Runbook.all().stream().map(Runbook::name).toList())
                 .flatMap(Runbook::named)
                 .orElseThrow(() -> OperatorException.of(
-                        ExitCode.INVALID_INPUT, "there is no runbook \"" + name + "\"", "runbook lists them"));
+                        ExitCode.INVALID_INPUT,
+                        "there is no runbook \"" + name + "\"",
+                        Runbook.all().stream()
+                                .map(Runbook::name)
+                                .collect(Collectors.joining(", ", "there are: ", ""))));
         line.note("there is no runbook \"" + name + "\"; this is " + nearest.name());
         return nearest;
     }

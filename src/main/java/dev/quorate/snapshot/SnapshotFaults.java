@@ -65,6 +65,7 @@ final class SnapshotFaults {
             throw folder(path);
         }
         if (!Files.exists(path)) {
+            requireLocal(path, "fetch it first with snapshot copy");
             throw OperatorException.of(
                     ExitCode.ERROR,
                     missingFolder(path).orElse("there is no file " + path),
@@ -75,9 +76,17 @@ final class SnapshotFaults {
     /** @throws OperatorException if the parent directory of {@code file} does not exist */
     static void requireFolder(Path file) {
         missingFolder(file).ifPresent(what -> {
+            requireLocal(file, "save it here, then send it with snapshot copy");
             throw OperatorException.of(
                     ExitCode.IO, what, "choose another place, or make it with mkdir -p " + file.getParent());
         });
+    }
+
+    /** Refuses a missing file that was meant to be on a host or in S3. */
+    private static void requireLocal(Path missing, String hint) {
+        if (missing.toString().matches("rclone:.*|[^/:]+:(/.*)?")) {
+            throw OperatorException.of(ExitCode.ERROR, missing + " is not a file of this machine", hint);
+        }
     }
 
     private static Optional<String> missingFolder(Path file) {

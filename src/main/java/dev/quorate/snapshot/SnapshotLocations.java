@@ -54,6 +54,18 @@ record SnapshotLocations(
                             "the location does not name a remote of rclone",
                             "write it as rclone:REMOTE:PATH; 'rclone listremotes' shows the remotes")));
         }
+        if (word.matches("(s3|gs|https?)://.*")) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "object storage is reached through rclone, not by a URL",
+                    "create a remote with 'rclone config', then write rclone:REMOTE:BUCKET/PATH");
+        }
+        if (Files.isRegularFile(Path.of(word))) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    word + " is a file, not a directory",
+                    "name a directory; snapshots keep their file names");
+        }
         Matcher remote = REMOTE.matcher(word);
         return remote.matches() && !Files.exists(Path.of(word))
                 ? onHost(remote.group(1), Path.of(remote.group(2)))

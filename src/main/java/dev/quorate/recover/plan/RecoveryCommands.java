@@ -1,12 +1,14 @@
 package dev.quorate.recover.plan;
 
 import dev.quorate.command.Argument;
+import dev.quorate.command.BadValueException;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.CompletionKind;
 import dev.quorate.command.Effect;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
+import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.feature.SharedServices;
@@ -40,7 +42,7 @@ final class RecoveryCommands implements CommandGroup {
             "snapshot", ValueTypes.FILE.completing(CompletionKind.SNAPSHOT), "a file that snapshot save wrote");
     private static final Flag<Long> BUMP = Flag.value(
             "bump-revision",
-            ValueTypes.INT64,
+            ValueType.of("int", RecoveryCommands::bump),
             1_000_000_000L,
             "amount to add to the newest revision, so that clients notice that the data was replaced; 0 for none");
 
@@ -202,5 +204,14 @@ final class RecoveryCommands implements CommandGroup {
         Set<String> gone = without.isEmpty() ? Set.of() : cluster.members(without);
         PlanOptions options = new PlanOptions(true, true, shared.passphrases().once(line));
         return new Recovery(options, line.get(BUMP), RandomToken.next(), gone, shared.clock());
+    }
+
+    /** The upper limit leaves room for the revisions of the snapshot and for later ones. */
+    private static long bump(String word) throws BadValueException {
+        long amount = ValueTypes.INT64.parse(word);
+        if (amount < 0 || amount > Long.MAX_VALUE / 2) {
+            throw new BadValueException("must be from 0 to " + Long.MAX_VALUE / 2);
+        }
+        return amount;
     }
 }
