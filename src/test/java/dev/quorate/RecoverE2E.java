@@ -103,7 +103,7 @@ class RecoverE2E {
         List.of("etcd1", "etcd3")
                 .forEach(lost -> hosts.run(lost, "sh", "-c", "systemctl disable --now etcd && rm -r /var/lib/etcd/*"));
 
-        cluster.run(advice(cluster, "recover", "--hosts", cluster.address(1)));
+        cluster.run(advice(cluster, "recover", "--hosts", "deploy@" + cluster.address(1)));
         cluster.run(advice(cluster, "recover") + " --yes");
 
         assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");

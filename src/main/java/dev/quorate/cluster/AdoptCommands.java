@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** {@code cluster adopt}. */
@@ -54,15 +55,21 @@ public final class AdoptCommands implements CommandGroup {
     private final ClusterHosts hosts;
     private final QuorateHome home;
     private final BiConsumer<String, UnaryOperator<EtcdSettings>> saving;
+    private final Function<String, EtcdSettings> offered;
     private final Adopting adopting;
     private final NewCluster newCluster;
 
-    /** @param saving saves the session's connection under the name of the cluster, with a change made to it */
+    /**
+     * @param saving saves the session's connection under the name of the cluster, with a change made to it
+     * @param offered see {@link ClusterChoice#connectionTo}
+     */
     public AdoptCommands(
             QuorateHome home,
             Connections connections,
             ClusterHosts hosts,
-            BiConsumer<String, UnaryOperator<EtcdSettings>> saving) {
+            BiConsumer<String, UnaryOperator<EtcdSettings>> saving,
+            Function<String, EtcdSettings> offered) {
+        this.offered = offered;
         this.home = home;
         this.hosts = hosts;
         this.saving = saving;
@@ -121,11 +128,11 @@ public final class AdoptCommands implements CommandGroup {
             saving.accept(spec.name(), UnaryOperator.identity());
             return;
         }
-        Optional<EtcdSettings.Tls> tls = tls(line, spec);
-        saving.accept(spec.name(), given -> given.withEndpoints(endpoints(spec)).withTls(tls.orElse(given.tls())));
-        if (tls.isEmpty()) {
+        EtcdSettings.Tls tls = tls(line, spec).orElse(offered.apply(spec.name()).tls());
+        saving.accept(spec.name(), given -> given.withEndpoints(endpoints(spec)).withTls(tls));
+        if (spec.tls().clients() == TlsMode.MUTUAL && tls.certificate().isEmpty()) {
             line.note(
-                    "the connection was not tried: unless you gave --cacert, --cert and --key of a client, run this again with --force and with them or --copy-certificate");
+                    "the members need a client certificate: run this again with --force, and with --copy-certificate or with --cacert, --cert and --key");
         }
     }
 

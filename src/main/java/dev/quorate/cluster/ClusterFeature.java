@@ -62,7 +62,8 @@ public record ClusterFeature(
                 shared.home(),
                 shared.connections(),
                 cluster -> shared.clusterHosts().open(cluster),
-                this::saveConnection);
+                this::saveConnection,
+                new ClusterChoice(shared.home(), shared.sessions())::connectionTo);
     }
 
     private void saveConnection(String name, UnaryOperator<EtcdSettings> change) {

@@ -7,6 +7,7 @@ import dev.quorate.command.Flag;
 import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.command.Values;
+import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.session.QuorateHome;
@@ -124,5 +125,16 @@ public final class ClusterChoice {
         return names.isEmpty()
                 ? "there are no clusters yet: create one with cluster init NAME, or name a file with --file"
                 : "there are: " + String.join(", ", names) + "; or name a file with --file";
+    }
+
+    /** The connection of the session, for the cluster {@code name} that was found by SSH: without certificates that it has only because another cluster is in use. */
+    public EtcdSettings connectionTo(String name) {
+        EtcdSettings given = sessions.current().etcd();
+        boolean foreign = given.tls().equals(sessions.standing().etcd().tls())
+                && given.tls()
+                        .certificate()
+                        .filter(file -> file.startsWith(home.clusters()) && !file.startsWith(home.cluster(name)))
+                        .isPresent();
+        return foreign ? given.withTls(EtcdSettings.Tls.NONE) : given;
     }
 }

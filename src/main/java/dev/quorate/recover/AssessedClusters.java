@@ -62,7 +62,7 @@ final class AssessedClusters {
                 Optional.empty(),
                 Optional.empty(),
                 sessions.current().etcd(),
-                Optional.of(unknown.asFound(found.spec(), sessions.current().etcd())));
+                Optional.of(unknown.asFound(found.spec(), choice.connectionTo(unknown.name()))));
     }
 
     /** It gets the name of its context, or else one that nothing has yet. */
@@ -75,7 +75,7 @@ final class AssessedClusters {
         return UnknownCluster.of(
                 line,
                 name,
-                session.etcd(),
+                line.get(UnknownCluster.HOSTS).isEmpty() ? session.etcd() : choice.connectionTo(name),
                 session.etcd().endpoints().equals(sessions.standing().etcd().endpoints()));
     }
 

@@ -68,7 +68,13 @@ class AdoptCommandsTest {
         Connections connections = new Connections(sessions, settings -> cluster);
         FakeInvocation line = new FakeInvocation(
                 Lines.bind(
-                        new AdoptCommands(quorateHome, connections, this::open, (name, _) -> saved.add(name)), words),
+                        new AdoptCommands(
+                                quorateHome,
+                                connections,
+                                this::open,
+                                (name, _) -> saved.add(name),
+                                _ -> connections.settings()),
+                        words),
                 OutputFormat.SIMPLE);
         line.command().handler().run(line);
         return line;

@@ -8,6 +8,7 @@ import dev.quorate.etcd.Member;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.nodeconfig.Setting;
+import dev.quorate.provision.node.HostSettings;
 import dev.quorate.remote.Host;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.SshSpec;
@@ -39,26 +40,27 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
 
     /** The hosts at {@code addresses}, named after them because their members are not known yet. */
     public static List<NodeSpec> unnamed(List<String> addresses) {
-        return addresses.stream()
-                .distinct()
-                .map(address -> NodeSpec.of(address, address))
-                .toList();
+        return addresses.stream().distinct().map(HostSettings::unnamed).toList();
     }
 
     /**
-     * @param addresses of hosts, for SSH; one that answers is enough
+     * @param addresses of hosts, for SSH; one that answers is enough, and the user and port of the first are used for the other members
      * @throws OperatorException if etcd is found on none of them
      */
     public Adoption adopt(String name, List<String> addresses) throws InterruptedException {
         Map<String, OperatorException> failures = Collections.synchronizedMap(new TreeMap<>());
-        List<Installed> found = new ArrayList<>(inspect(addresses, failures));
+        List<NodeSpec> given = unnamed(addresses);
+        SshSpec login = given.getFirst().ssh();
+        List<Installed> found = new ArrayList<>(inspect(given, failures));
         if (found.isEmpty()) {
             throw failures.values().iterator().next();
         }
         found.addAll(inspect(
                 missing(found).stream()
                         .map(NodeSpec::address)
-                        .filter(address -> !addresses.contains(address))
+                        .filter(address ->
+                                given.stream().noneMatch(host -> host.address().equals(address)))
+                        .map(address -> HostSettings.unnamed(address).withSsh(login))
                         .toList(),
                 failures));
         Map<String, FoundMember> members = new TreeMap<>();
@@ -67,8 +69,9 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 .map(Installed::version)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-        Adoption adoption = Adoption.of(name, List.copyOf(members.values()), oldest, ssh);
+        Adoption adoption = Adoption.of(name, List.copyOf(members.values()), oldest, ssh.overlaidBy(login));
         List<NodeSpec> all = Stream.concat(adoption.spec().members().stream(), missing(found).stream())
+                .map(member -> member.ssh().equals(login) ? member.withSsh(SshSpec.UNSET) : member)
                 .sorted(Comparator.comparing(NodeSpec::name))
                 .toList();
         List<String> remarks = new ArrayList<>(adoption.remarks());
@@ -77,9 +80,9 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         return new Adoption(adoption.spec().withMembers(all), remarks);
     }
 
-    private List<Installed> inspect(List<String> addresses, Map<String, OperatorException> failures)
+    private List<Installed> inspect(List<NodeSpec> nodes, Map<String, OperatorException> failures)
             throws InterruptedException {
-        List<Optional<Installed>> found = new ParallelWork(AT_ONCE).all(unnamed(addresses), node -> {
+        List<Optional<Installed>> found = new ParallelWork(AT_ONCE).all(nodes, node -> {
             try {
                 return Optional.of(inspect(node));
             } catch (OperatorException e) {
@@ -97,7 +100,8 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         Host host = hosts.apply(node);
         EtcdVersion version = MemberLook.version(host, unit);
         FoundMember found = new MemberLook(host, version).at(node, unit);
-        NodeSpec named = NodeSpec.of(found.setting(Setting.NAME).orElse("default"), node.address());
+        NodeSpec named = NodeSpec.of(found.setting(Setting.NAME).orElse("default"), node.address())
+                .withSsh(node.ssh());
         FoundMember member =
                 new FoundMember(named, found.unit(), found.found(), found.certificates(), found.host()).placed();
         return new Installed(member, version, data(host, member));

@@ -32,4 +32,16 @@ public final class HostSettings {
             case PASSWORD -> Sudo.PASSWORD;
         };
     }
+
+    /**
+     * A host whose member is not known yet, and which is therefore named after itself.
+     *
+     * @param destination as ssh accepts it: {@code user@host:port}
+     */
+    public static NodeSpec unnamed(String destination) {
+        SshSettings host = SshSettings.of(destination);
+        SshSpec ssh = host.user().map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
+        return NodeSpec.of(destination, host.destination())
+                .withSsh(host.port().isPresent() ? ssh.withPort(host.port().getAsInt()) : ssh);
+    }
 }
