@@ -714,7 +714,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('*=live')
         ;;
     export-as)
-        kinds=('1=:etcdctl bash' '*=live')
+        kinds=('1=:etcdctl bash ansible' '*=live')
         ;;
     run)
         flags=(--set --keep-going --echo --step --from)

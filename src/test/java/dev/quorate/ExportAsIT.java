@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -153,6 +154,17 @@ class ExportAsIT {
         new Program(home).with("ETCDCTL_PASSWORD", PASSWORD).run(arguments.split("\0"));
 
         assertThat(run("get '/own *'").output()).isEqualTo("/own *\n-v\n");
+    }
+
+    @Test
+    void aPlaybookEvaluatesNothingInItsData() throws IOException {
+        Assumptions.assumeFalse(bash("command -v ansible-playbook || true").isEmpty(), "Ansible is not installed");
+        String value = "{{ 6 * 7 }} $HOME: #' {%\n- b creates=/";
+        Files.writeString(home.resolve("play.yaml"), exported("ansible put /play " + Quoting.of(value)));
+
+        bash("HOME=$PWD LC_ALL=C.UTF-8 ansible-playbook play.yaml </dev/null");
+
+        assertThat(run("get /play --print-value-only").output()).isEqualTo(value + "\n");
     }
 
     private static String exported(String line) {

@@ -16,11 +16,14 @@ import java.util.function.Supplier;
 public final class ExplainCommands implements CommandGroup {
     private enum Form {
         ETCDCTL,
-        BASH
+        BASH,
+        ANSIBLE
     }
 
-    private static final Argument<Form> FORM =
-            Argument.required("form", ValueTypes.choice(Form.class), "etcdctl for one command line, bash for a script");
+    private static final Argument<Form> FORM = Argument.required(
+            "form",
+            ValueTypes.choice(Form.class),
+            "etcdctl for one command line, bash for a script, ansible for a playbook");
     private static final Argument<List<String>> LINE = Argument.line("line", "any line, with its options");
 
     private final Supplier<Binder> binder;
@@ -47,7 +50,7 @@ public final class ExplainCommands implements CommandGroup {
                         .example("explain -w json move-leader etcd2")
                         .arguments(LINE)
                         .runs(this::explain),
-                takingALine("export-as", "Prints a line as a command of etcdctl or as a bash script")
+                takingALine("export-as", "Prints a line as a command of etcdctl, a bash script or an Ansible playbook")
                         .details("""
                                 Adds the endpoints and certificates in use, and replaces names of members by IDs. Secrets are \
                                 left out: they are asked for, or taken from variables. etcdctl makes none of quorate's safety \
@@ -81,6 +84,7 @@ public final class ExplainCommands implements CommandGroup {
         String text = switch (line.get(FORM)) {
             case ETCDCTL -> export.asEtcdctl();
             case BASH -> export.asScript();
+            case ANSIBLE -> export.asPlaybook();
         };
         line.output().write(RawText.bytes(text + "\n"));
     }

@@ -2,6 +2,7 @@ package dev.quorate.shell.explain;
 
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.output.YamlText;
 import java.util.function.Consumer;
 
 /** Writes a line for a shell: for etcdctl if that can do the same, else for quorate. */
@@ -33,5 +34,21 @@ record LineExport(InnerLine inner, Consumer<String> note) {
             note.accept(e.getMessage() + ", so the script calls quorate");
             return new QuorateLine(inner).build().script();
         }
+    }
+
+    /** Runs the script on the machine of Ansible, which has the certificates. {@code !unsafe} keeps Jinja from evaluating data. */
+    String asPlaybook() throws Exception {
+        return """
+        - hosts: localhost
+          gather_facts: false
+          tasks:
+            - name: %s
+              ansible.builtin.shell:
+                executable: /bin/bash
+                cmd: !unsafe |
+        %s\
+        """.formatted(
+                        YamlText.word(inner.line().command().summary()),
+                        asScript().indent(10).stripTrailing());
     }
 }
