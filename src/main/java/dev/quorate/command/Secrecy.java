@@ -21,6 +21,9 @@ public record Secrecy(String name, Rule rule) {
     /** Like {@link #FROM_ENVIRONMENT}, for the first line of a file. */
     public static final String FROM_FILE = "@file:";
 
+    /** Like {@link #FROM_ENVIRONMENT}, for an entry of the keychain. */
+    public static final String FROM_KEYCHAIN = "@keychain:";
+
     /** Like {@link #FROM_ENVIRONMENT}, for a secret that the operator is asked for. The question follows. */
     public static final String ASKED = "@ask:";
 
@@ -88,7 +91,10 @@ public record Secrecy(String name, Rule rule) {
 
     /** Whether {@code word} says where a secret is. */
     public static boolean isReference(String word) {
-        return word.startsWith(FROM_ENVIRONMENT) || word.startsWith(FROM_FILE) || word.startsWith(ASKED);
+        return word.startsWith(FROM_ENVIRONMENT)
+                || word.startsWith(FROM_FILE)
+                || word.startsWith(FROM_KEYCHAIN)
+                || word.startsWith(ASKED);
     }
 
     /** What is shown of {@code word} as part of {@code line}. */

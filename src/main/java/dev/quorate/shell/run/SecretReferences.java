@@ -7,6 +7,7 @@ import dev.quorate.command.ValueType;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.output.Visible;
+import dev.quorate.passphrase.Keychain;
 import dev.quorate.passphrase.SecretFile;
 import dev.quorate.session.SettingName;
 import dev.quorate.session.SettingValues;
@@ -17,34 +18,32 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Reads the secrets that a line only refers to, by {@code @env:NAME}, {@code @file:PATH} or {@code @ask:QUESTION}.
- * Only values that their command
- * declares as secret can be references, so that a key or a value is never replaced.
+ * Reads the secrets that a line only refers to, by {@code @env:NAME}, {@code @file:PATH}, {@code @keychain:NAME} or
+ * {@code @ask:QUESTION}. Only values that their command declares as secret can be references, so that a key or
+ * a value is never replaced.
  *
- * @param files reads the secret in a file
+ * @param stored reads the secret for a reference to a file or to the keychain
  * @param person whether there is an operator to ask
  * @param answers asks the operator a question
  */
 public record SecretReferences(
         Map<String, String> environment,
-        Function<Path, String> files,
+        UnaryOperator<String> stored,
         BooleanSupplier person,
         UnaryOperator<String> answers) {
 
     public static SecretReferences in(Map<String, String> environment) {
-        return new SecretReferences(
-                environment, file -> new String(SecretFile.firstLine("secret", file)), () -> false, question -> "");
+        return new SecretReferences(environment, word -> read(word, environment), () -> false, question -> "");
     }
 
     /** The same, with an operator to ask. */
     public SecretReferences asking(Questions questions) {
         return new SecretReferences(
                 environment,
-                files,
+                stored,
                 questions::person,
                 question -> new String(questions.readSecret(Visible.line(question) + ": ")));
     }
@@ -55,14 +54,14 @@ public record SecretReferences(
      * @throws OperatorException if one is not set, or a question cannot be asked
      */
     public void check(ParsedLine line) {
-        new SecretReferences(environment, file -> "", person, question -> "").resolved(line);
+        new SecretReferences(environment, word -> "", person, question -> "").resolved(line);
     }
 
     /** The same line, with secrets in place of the references. */
     public ParsedLine resolved(ParsedLine line) {
         // A global option is both a flag and a setting, but its question is asked once.
         Map<String, String> given = new HashMap<>();
-        return new SecretReferences(environment, files, person, question -> given.computeIfAbsent(question, answers))
+        return new SecretReferences(environment, stored, person, question -> given.computeIfAbsent(question, answers))
                 .replaced(line);
     }
 
@@ -112,8 +111,8 @@ public record SecretReferences(
         if (word.startsWith(Secrecy.ASKED)) {
             return asked(word);
         }
-        if (word.startsWith(Secrecy.FROM_FILE)) {
-            return files.apply(Path.of(word.substring(Secrecy.FROM_FILE.length())));
+        if (word.startsWith(Secrecy.FROM_FILE) || word.startsWith(Secrecy.FROM_KEYCHAIN)) {
+            return stored.apply(word);
         }
         if (!word.startsWith(Secrecy.FROM_ENVIRONMENT)) {
             return word;
@@ -125,5 +124,12 @@ public record SecretReferences(
                         ExitCode.INVALID_INPUT,
                         "the variable " + name + " is not set, and " + word + " refers to it",
                         "export " + name + " before quorate starts"));
+    }
+
+    private static String read(String word, Map<String, String> environment) {
+        if (word.startsWith(Secrecy.FROM_KEYCHAIN)) {
+            return Keychain.secret(word.substring(Secrecy.FROM_KEYCHAIN.length()), environment);
+        }
+        return new String(SecretFile.firstLine("secret", Path.of(word.substring(Secrecy.FROM_FILE.length()))));
     }
 }

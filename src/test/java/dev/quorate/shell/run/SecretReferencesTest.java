@@ -1,6 +1,7 @@
 package dev.quorate.shell.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.command.Argument;
 import dev.quorate.command.CommandSpec;
@@ -13,6 +14,7 @@ import dev.quorate.shell.line.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -97,5 +99,20 @@ class SecretReferencesTest {
 
         assertThat(shell.commands.ran).isEmpty();
         assertThat(streams.error().getFirst()).contains(":2:1: @ask:Password needs a terminal");
+    }
+
+    @Test
+    void readsASecretFromTheKeychainAndSaysHowToStoreAMissingOne() throws Exception {
+        Path tool = Files.writeString(home.resolve("secret-tool"), "#!/bin/sh\n[ $6 = prod ] && printf stored\n");
+        Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwx------"));
+        SecretReferences secrets = SecretReferences.in(Map.of("PATH", home.toString()));
+        ParsedLine known = shell.binder.bind(SourceText.ofArguments(List.of("enrol", "ann:@keychain:prod")));
+        ParsedLine unknown = shell.binder.bind(SourceText.ofArguments(List.of("enrol", "ann:@keychain:lab")));
+
+        assertThat(secrets.resolved(known).get(LOGIN)).isEqualTo("ann:stored");
+        assertThatThrownBy(() -> secrets.resolved(unknown))
+                .extracting("failure.hint")
+                .asString()
+                .endsWith("service quorate account lab");
     }
 }
