@@ -1,7 +1,9 @@
 package dev.quorate.health;
 
+import dev.quorate.etcd.EtcdClient;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
+import dev.quorate.failure.Refusal;
 import dev.quorate.session.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +24,15 @@ public sealed interface ProbeResult permits ClusterState, ProbeResult.Nothing {
     record Nothing(List<Reply<?>> replies) implements ProbeResult {
         public Nothing {
             replies = List.copyOf(replies);
+        }
+
+        /** The failures of endpoints that accept connections and do not hang, but cannot be used, as with a wrong CA. */
+        public List<Failure> failedHandshakes(EtcdClient client) {
+            return replies.stream()
+                    .filter(reply -> reply instanceof Reply.Failed && client.listens(reply.endpoint()))
+                    .flatMap(reply -> reply.failure().stream())
+                    .filter(failure -> failure.refusal() != Refusal.UNANSWERED)
+                    .toList();
         }
 
         @Override

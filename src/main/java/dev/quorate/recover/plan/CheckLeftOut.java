@@ -2,6 +2,7 @@ package dev.quorate.recover.plan;
 
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
@@ -19,8 +20,9 @@ import java.util.Set;
  *
  * @param others the cluster, at the endpoints of the members that are left out
  * @param names of those members
+ * @param quorum number of members that the old cluster needs
  */
-record CheckLeftOut(RunningCluster others, Set<String> names) implements Step {
+record CheckLeftOut(RunningCluster others, Set<String> names, int quorum) implements Step {
 
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
@@ -40,7 +42,37 @@ record CheckLeftOut(RunningCluster others, Set<String> names) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        List<String> serving = serving();
+        try (EtcdClient client = others.connect()) {
+            return judge(ClusterProbe.look(client, LIMIT), client);
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return unlessServing(List.of());
+        }
+    }
+
+    /** Members that refuse the login or the handshake may be serving others; silent ones count as gone. */
+    private StepState judge(ProbeResult found, EtcdClient client) {
+        if (found.refusal().filter(failure -> failure.refusal().isAboutLogin()).isPresent()) {
+            return unlessServing(names.stream().sorted().toList());
+        }
+        return switch (found) {
+            case ClusterState state -> unlessServing(serving(state));
+            case ProbeResult.Nothing nothing -> unlessListening(nothing.failedHandshakes(client));
+        };
+    }
+
+    private StepState unlessListening(List<Failure> refusals) {
+        return refusals.size() < quorum
+                ? unlessServing(List.of())
+                : StepState.blocked(
+                        "the members that are left out accept connections and may still serve: "
+                                + refusals.getFirst().what(),
+                        "fix the connection so that they can be asked, or stop them first");
+    }
+
+    private static StepState unlessServing(List<String> serving) {
         return serving.isEmpty()
                 ? StepState.done("they do not serve")
                 : StepState.blocked(
@@ -49,24 +81,7 @@ record CheckLeftOut(RunningCluster others, Set<String> names) implements Step {
                         "recover the cluster with them, or stop them first");
     }
 
-    /** The names of the members if they are enough for a quorum. Those that refuse the login may be; silent ones count as gone. */
-    private List<String> serving() throws InterruptedException {
-        try (EtcdClient client = others.connect()) {
-            ProbeResult found = ClusterProbe.look(client, LIMIT);
-            if (found.refusal()
-                    .filter(failure -> failure.refusal().isAboutLogin())
-                    .isPresent()) {
-                return names.stream().sorted().toList();
-            }
-            return found instanceof ClusterState state ? serving(state) : List.of();
-        } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
-            return List.of();
-        }
-    }
-
+    /** The names of the members if they are enough for a quorum. */
     private List<String> serving(ClusterState state) {
         List<String> healthy = state.members().stream()
                 .filter(member -> member.votes() && member.healthy())

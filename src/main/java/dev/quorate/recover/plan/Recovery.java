@@ -116,7 +116,9 @@ final class Recovery {
                 .toList();
         Set<String> names =
                 leftOut.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
-        return Stage.of(new CheckLeftOut(atOldHosts(context, leftOut), names)).onlyIf(!leftOut.isEmpty());
+        return Stage.of(new CheckLeftOut(
+                        atOldHosts(context, leftOut), names, context.all().size() / 2 + 1))
+                .onlyIf(!leftOut.isEmpty());
     }
 
     /** Not at the new hosts, where the members of an interrupted recovery may serve. */

@@ -52,6 +52,6 @@ class CheckLeftOutTest {
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
         Polling patience = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
-        return new CheckLeftOut(new RunningCluster("test", _ -> members, settings, patience), Set.of(names));
+        return new CheckLeftOut(new RunningCluster("test", _ -> members, settings, patience), Set.of(names), 2);
     }
 }
