@@ -7,6 +7,7 @@ import dev.quorate.etcd.grpc.JetcdClients;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
+import dev.quorate.testing.etcd.EtcdServer;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.terminal.TerminalDriver;
 import dev.quorate.time.Polling;
@@ -14,6 +15,7 @@ import dev.quorate.time.Sleeper;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +29,24 @@ class AuthWatchdogE2E {
     @ParameterizedTest
     @CsvSource({"KILL, 10m", "STOP, 4s"})
     void authenticationIsDisabledWithoutTheConsole(String signal, String limit) throws Exception {
+        assertDisabledAfter(limit, (_, _) -> Shell.run(home, List.of("sh", "-c", "kill -" + signal + " $(cat pid)")));
+    }
+
+    @Test
+    void authenticationIsDisabledLaterIfEtcdDoesNotAnswerTheConsole() throws Exception {
+        assertDisabledAfter("10m", (console, member) -> {
+            member.freeze();
+            console.enter("no").await("may still be enabled");
+            member.thaw();
+        });
+    }
+
+    /** What happens while the console waits for the confirmation. */
+    private interface Fault {
+        void cause(TerminalDriver console, EtcdServer member) throws Exception;
+    }
+
+    private void assertDisabledAfter(String limit, Fault fault) throws Exception {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_6)
                         .with("--bcrypt-cost=4")
                         .start();
@@ -48,7 +68,7 @@ class AuthWatchdogE2E {
                 console.enter("yes").await("Password of root");
                 console.enter("s3cr3t").await("Keep it?");
 
-                Shell.run(home, List.of("sh", "-c", "kill -" + signal + " $(cat pid)"));
+                fault.cause(console, etcd.server(0));
 
                 assertThat(new Polling(Sleeper.real(), Duration.ofSeconds(60), Duration.ofMillis(200))
                                 .until(() -> needsNoLogin(client)))

@@ -35,12 +35,15 @@ record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory c
         ask(line, "clients that do not log in will be refused");
         EtcdSettings login = login(line, trial.settings());
         RootUser.giveRole(connections.client().access());
-        try (AuthWatchdog watchdog = AuthWatchdog.start(watchdogCommand, trial, login, line::note)) {
+        AuthWatchdog watchdog = AuthWatchdog.start(watchdogCommand, trial, login, line::note);
+        try {
             trial.enable(login);
             if (line.interactive()) {
                 watchdog.countDown(limit);
                 keepIfConfirmed(line, limit, trial, login);
             }
+        } finally {
+            watchdog.end(trial.undoFailed().get());
         }
     }
 

@@ -10,6 +10,7 @@ import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.failure.Refusal;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -19,10 +20,15 @@ import java.util.function.Consumer;
  *
  * @param settings how the console connects while authentication is disabled
  * @param password of the temporary user
+ * @param undoFailed set if authentication should have been disabled again, and may not be
  */
-record AuthTrial(EtcdClientFactory clients, EtcdSettings settings, String password) {
+record AuthTrial(EtcdClientFactory clients, EtcdSettings settings, String password, AtomicBoolean undoFailed) {
 
     private static final String USER = "quorate-auth-trial";
+
+    AuthTrial(EtcdClientFactory clients, EtcdSettings settings, String password) {
+        this(clients, settings, password, new AtomicBoolean());
+    }
 
     /** Whether authentication is enabled. Tries a wrong login, because etcd 3.4 has no call that reports it. */
     boolean isEnabled() {
@@ -85,11 +91,12 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings, String passwo
             as(isRefused(temporary) ? login : settings.withCredentials(temporary), Access::disable);
             as(settings, AuthTrial::deleteUser);
         } catch (OperatorException e) {
+            undoFailed.set(true);
             throw new OperatorException(
                     new Failure(
                             "authentication may still be enabled: "
                                     + e.failure().what(),
-                            "run 'auth disable --user root'; if root cannot log in, run 'recover'",
+                            "if 'auth status' still says so in a minute, run 'auth disable --user root'; if root cannot log in, run 'recover'",
                             e.failure().exitCode()),
                     e);
         }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * A second process that disables authentication if the console is killed or suspended during the trial of {@code auth enable}.
  * It gets its passwords through a pipe, and learns of the console's end when the kernel closes that pipe. It cannot help if this machine fails.
  */
-final class AuthWatchdog implements AutoCloseable {
+final class AuthWatchdog {
 
     private static final int READY = 1;
     private static final int COUNT_DOWN = 2;
@@ -77,7 +77,7 @@ final class AuthWatchdog implements AutoCloseable {
         }
     }
 
-    /** Lets it disable authentication after {@code limit}, unless it is closed before. */
+    /** Lets it disable authentication after {@code limit}, unless it is ended before. */
     void countDown(Duration limit) {
         try {
             pipe.write(COUNT_DOWN);
@@ -88,11 +88,12 @@ final class AuthWatchdog implements AutoCloseable {
         }
     }
 
-    /** Lets it end without a change. */
-    @Override
-    public void close() {
+    /** @param undo whether it must disable authentication first, because the console could not */
+    void end(boolean undo) {
         try (pipe) {
-            pipe.write(DISMISS);
+            if (!undo) {
+                pipe.write(DISMISS);
+            }
         } catch (IOException _) {
             // It has already ended.
         }
