@@ -8,6 +8,8 @@ import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.operation.ClientSettings;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterHome;
@@ -99,6 +101,7 @@ public final class AdoptCommands implements CommandGroup {
 
     private void adopt(Invocation line) throws IOException, InterruptedException {
         String name = line.get(ClusterExchangeCommands.NEW_NAME);
+        requireHostsToCopyFrom(line);
         newCluster.requireFree(line, name);
         Adoption adoption = adopting.adopt(line);
         adoption.remarks().forEach(line::note);
@@ -106,10 +109,22 @@ public final class AdoptCommands implements CommandGroup {
         if (!line.get(ClusterFlags.PRINT) && !line.dryRun()) {
             remember(adoption.spec());
             saveConnection(line, adoption.spec());
-            line.note(
-                    line.get(ADDRESSES).isEmpty()
-                            ? "next: cluster lint " + name + ", then cluster drift " + name
-                            : "next: recover " + name);
+            line.note(next(line, name));
+        }
+    }
+
+    private static String next(Invocation line, String name) {
+        return line.get(ADDRESSES).isEmpty()
+                ? "next: cluster lint " + name + ", then cluster drift " + name
+                : "next: recover " + name;
+    }
+
+    private static void requireHostsToCopyFrom(Invocation line) {
+        if (line.get(COPY) && line.get(ADDRESSES).isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--copy-certificate needs --hosts",
+                    "name the host of a member with --hosts");
         }
     }
 

@@ -120,16 +120,18 @@ public record ClusterCertificates(ClusterSpec spec) {
                 : Optional.empty();
     }
 
-    /** The flags with which etcdctl on the host of {@code member} connects to it. Without mutual TLS the host may have no CA to verify its own member with. */
+    /** The flags with which etcdctl on the host of {@code member} connects to it. Without mutual TLS the host may have no CA, so it trusts the member's certificate itself. */
     public List<String> etcdctlFlags(NodeSpec member) {
         String endpoint = "--endpoints=" + new MemberUrls(spec).advertiseClients(member);
-        return forLogin(member)
-                .map(own -> List.of(
-                        endpoint, "--cacert=" + authority(), "--cert=" + own.certificate(), "--key=" + own.key()))
-                .orElse(
-                        spec.tls().clients() == TlsMode.NONE
-                                ? List.of(endpoint)
-                                : List.of(endpoint, "--insecure-skip-tls-verify"));
+        return switch (spec.tls().clients()) {
+            case NONE -> List.of(endpoint);
+            case AUTO -> List.of(endpoint, "--insecure-skip-tls-verify");
+            case SERVER_ONLY -> List.of(endpoint, "--cacert=" + server(member).certificate());
+            case MUTUAL -> {
+                Pair own = forLogin(member).orElseThrow();
+                yield List.of(endpoint, "--cacert=" + authority(), "--cert=" + own.certificate(), "--key=" + own.key());
+            }
+        };
     }
 
     private boolean belongsTo(CertificateRequest request, NodeSpec member) {

@@ -7,6 +7,7 @@ import dev.quorate.nodeconfig.Setting;
 import dev.quorate.spec.file.ClusterDocument;
 import dev.quorate.spec.file.SpecWriter;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +36,15 @@ class TlsModeTest {
         assertThat(settings.get(Setting.ADVERTISE_CLIENT_URLS)).contains(scheme + "://10.0.0.1:2379");
         assertThat(new ClusterCertificates(spec).filesFor(member)).hasSize(files);
         assertThat(read(SpecWriter.write(spec, "")).tls()).isEqualTo(spec.tls());
+    }
+
+    @Test
+    void etcdctlOnAHostVerifiesAMemberThatAsksForNoClientCertificate() {
+        ClusterSpec spec = read(
+                "name: a\ntoken: t\nmembers: [{name: m, address: 10.0.0.1}]\nconfiguration: {tls: {clients: server-only}}\n");
+
+        assertThat(new ClusterCertificates(spec).etcdctlFlags(spec.members().getFirst()))
+                .containsExactly("--endpoints=https://10.0.0.1:2379", "--cacert=/etc/etcd/pki/server.crt");
     }
 
     private static ClusterSpec read(String text) {

@@ -103,7 +103,7 @@ record FoundMember(
     private TlsMode tls(PortSettings port, Setting advertised, Setting listening) {
         if (mainUrl(advertised)
                 .or(() -> mainUrl(listening))
-                .filter(url -> url.scheme().endsWith("s"))
+                .filter(FoundUrl::encrypted)
                 .isEmpty()) {
             return TlsMode.NONE;
         }
@@ -117,9 +117,10 @@ record FoundMember(
         return setting(setting).filter("true"::equals).isPresent();
     }
 
-    /** The first URL of a setting that other hosts can reach, else its first. */
+    /** The first URL of a setting that other hosts can reach, else its first. URLs with TLS come before those without. */
     Optional<FoundUrl> mainUrl(Setting setting) {
-        return urls(setting).stream().min(Comparator.comparing(FoundUrl::loopback));
+        return urls(setting).stream()
+                .min(Comparator.comparing(FoundUrl::loopback).thenComparing(url -> !url.encrypted()));
     }
 
     /** Its data directory. etcd's default is {@code NAME.etcd} in the working directory. */

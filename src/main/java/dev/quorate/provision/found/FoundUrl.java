@@ -22,6 +22,10 @@ record FoundUrl(String scheme, String host, OptionalInt port) {
         return Optional.of(new FoundUrl(url.group(1), host, port));
     }
 
+    boolean encrypted() {
+        return scheme.endsWith("s");
+    }
+
     boolean everywhere() {
         return host.equals("0.0.0.0") || host.equals("::");
     }

@@ -116,6 +116,24 @@ class AdopterTest {
     }
 
     @Test
+    void keepsTlsIfAMemberAlsoServesWithout() throws Exception {
+        String urls = "http://10.0.0.1:4001,https://10.0.0.1:2379";
+        FakeHost host = host(
+                "a",
+                "[Service]\nExecStart=/usr/bin/etcd --name a --auto-tls --advertise-client-urls " + urls
+                        + " --listen-client-urls " + urls + "\n");
+
+        ClusterSpec spec = new Adopter(node -> host)
+                .adopt(
+                        List.of(NodeSpec.of("a", "10.0.0.1")),
+                        new Adopter.Request("x", new EtcdVersion(3, 5, 16), Optional.empty(), SshSpec.UNSET))
+                .spec();
+
+        assertThat(new MemberUrls(spec).advertiseClients(spec.members().getFirst()))
+                .isEqualTo("https://10.0.0.1:2379");
+    }
+
+    @Test
     void doesNotAdoptWhatDockerOrKubeletRuns() {
         FakeHost docker =
                 host("a", "[Service]\nExecStart=/usr/bin/docker run -e ETCD_NAME=a reg/etcd:v3 /usr/local/bin/etcd\n");
