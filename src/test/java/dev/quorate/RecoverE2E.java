@@ -48,7 +48,8 @@ class RecoverE2E {
                             .formatted(built.directory().resolve("pki")));
             assertThat(found.refused("recover force-new-cluster --without etcd3 --in-place etcd2 --yes"))
                     .contains("etcd2 has no data");
-            found.run("recover force-new-cluster --without etcd3 --in-place etcd1 --yes");
+            String inPlace = "recover force-new-cluster --without etcd3 --in-place etcd1";
+            found.run(inPlace + " --yes --approve " + hashOf(found, inPlace));
             hosts.run("etcd3", "systemctl", "start", "ssh");
 
             assertThat(found.run("get kept").output()).isEqualTo("kept\n1\n");
@@ -69,7 +70,32 @@ class RecoverE2E {
             assertThat(cluster.refused("pki rotate-ca --yes")).contains("use no certificates");
             assertThat(cluster.run("cluster plan").output()).doesNotContain("restart member");
             cluster.run("cluster drift");
+            assertHashCoversTheBump(cluster);
+            assertTlsIsNotChangedMemberByMember(cluster);
         }
+    }
+
+    private void assertHashCoversTheBump(HostedCluster cluster) {
+        cluster.run("snapshot save " + stranger.resolve("saved.db"));
+        String restore = "recover restore " + stranger.resolve("saved.db");
+
+        assertThat(cluster.refused(restore + " --bump-revision 0 --approve " + hashOf(cluster, restore)))
+                .contains("not the approved one");
+    }
+
+    private void assertTlsIsNotChangedMemberByMember(HostedCluster cluster) throws IOException {
+        Path file = stranger.resolve("quorate/clusters/etcd/cluster.yaml");
+        Files.writeString(file, Files.readString(file).replace("peers: none", "peers: auto"));
+
+        for (String line :
+                List.of("cluster up", "cluster upgrade 3.6.16", "recover force-new-cluster --in-place infra2")) {
+            assertThat(cluster.refused(line + " --yes")).contains("one member at a time");
+        }
+        assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");
+    }
+
+    private static String hashOf(HostedCluster cluster, String line) {
+        return cluster.run(line + " --dry-run").output().replaceFirst("(?s).*--approve (\\w+).*", "$1");
     }
 
     @Tag("long")

@@ -35,6 +35,7 @@ public final class VersionStages {
      *     moves members, which {@link ClusterUp} does
      */
     public VersionStages(OperationContext cluster, RestartRules rules) {
+        cluster.cluster().requireSameTls();
         this.cluster = cluster;
         this.rules = rules;
         this.source = new EtcdSource(cluster.spec().etcd(), cluster.tools());

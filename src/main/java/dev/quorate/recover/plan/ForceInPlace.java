@@ -40,6 +40,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
 
     @Override
     public List<Stage> plan(OperationContext context) {
+        cluster.requireSameTls();
         NodeLayout member = context.reached().stream()
                 .filter(layout -> layout.member().equals(survivor))
                 .findFirst()

@@ -170,7 +170,8 @@ final class RecoveryCommands implements CommandGroup {
                 return;
             }
         }
-        run(line, cluster, new RejoinMembers(survivor, recovery, resumed || line.assumeYes()));
+        boolean approved = line.given(PlanHash.APPROVE); // the hash was that of the first plan
+        run(line, cluster, new RejoinMembers(survivor, recovery, resumed || (line.assumeYes() && !approved)));
     }
 
     private boolean isHealthy(KnownCluster cluster) throws InterruptedException {

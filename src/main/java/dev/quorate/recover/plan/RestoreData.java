@@ -37,7 +37,8 @@ record RestoreData(StagedData data, RecoveryRecord record, Path snapshot, long b
         if (data.progress() != StagedData.Progress.NOTHING) {
             return StepState.done("restored");
         }
-        List<String> changes = List.of("restore %s into %s".formatted(snapshot.getFileName(), data.data()));
+        List<String> changes = List.of(
+                "restore %s into %s with --bump-revision %d".formatted(snapshot.getFileName(), data.data(), bump));
         return Files.exists(snapshot)
                 ? StepState.needed(
                         "writes after " + snapshot.getFileName() + " will be lost; its data is not touched yet",
