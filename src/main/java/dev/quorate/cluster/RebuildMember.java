@@ -61,9 +61,7 @@ record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
 
     @Override
     public Risk risk(PlanReport preview) {
-        return new Risk.Loss(
-                "%s; writes that only %s has are lost to the cluster".formatted(replacement.described(), member()),
-                member());
+        return replacement.risk(preview);
     }
 
     @Override

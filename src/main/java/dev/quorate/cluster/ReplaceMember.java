@@ -165,10 +165,12 @@ record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions opt
 
     @Override
     public Risk risk(PlanReport preview) {
-        return new Risk.Loss(described() + ", of which nothing is lost", member.name());
+        return new Risk.Loss(
+                "%s; writes that only %s has are lost to the cluster".formatted(described(), member.name()),
+                member.name());
     }
 
-    String described() {
+    private String described() {
         String where = old.address().equals(member.address()) ? "" : " at " + member.address();
         return "%s leaves the cluster, its data is moved aside, and it joins again%s with a copy of the others' data"
                 .formatted(member.name(), where);

@@ -73,10 +73,10 @@ public record DataDirectory(MemberLog log, Optional<MemberDatabase> database, Op
         return revision() + Math.max(0, lastIndex() - consistentIndex());
     }
 
-    /** The revision that etcd reaches by applying the rest of the log: {@code 15}, or {@code 10 at least (15 at most)}. */
+    /** The revision that etcd reaches by applying the rest of the log: {@code 15}, or {@code 10 or later (at most 15)}. */
     public String reachedRevision() {
         return highestRevision() == revision()
                 ? Long.toString(revision())
-                : "%d at least (%d at most)".formatted(revision(), highestRevision());
+                : "%d or later (at most %d)".formatted(revision(), highestRevision());
     }
 }

@@ -103,7 +103,7 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
         boolean damaged = !evidence.members(MemberCondition.DAMAGED::equals).isEmpty();
         return found(
                 damaged ? ClusterCondition.CORRUPT : ClusterCondition.DEGRADED,
-                aheadOfCluster(),
+                removedWithData(),
                 broken.stream()
                         .sorted(Comparator.comparing(evidence::conditionOf))
                         .map(member -> members.of(member, evidence.conditionOf(member)))
@@ -112,19 +112,13 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
     }
 
     /** A member that is started with force-new-cluster removes the others, even if they have writes that it lacks. */
-    private List<String> aheadOfCluster() {
-        long served = state.members().stream()
-                .flatMap(member -> member.status().stream())
-                .mapToLong(status -> status.header().revision())
-                .max()
-                .orElse(0);
+    private List<String> removedWithData() {
         return evidence.members(MemberCondition.NOT_LISTED::equals).stream()
                 .flatMap(member -> member
                         .data()
-                        .filter(data -> data.revision() > served)
                         .map(data ->
-                                "%s has revision %d, the cluster only %d: rebuilding it gives up those writes; 'snapshot diff' with a copy of its member/snap/db shows them"
-                                        .formatted(member.name(), data.revision(), served))
+                                "%s is no longer a member, and its data (revision %d) may have writes that the cluster lacks; before rebuilding it, run 'snapshot diff' on a copy of its member/snap/db"
+                                        .formatted(member.name(), data.revision()))
                         .stream())
                 .toList();
     }

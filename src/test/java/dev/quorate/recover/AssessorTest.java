@@ -172,7 +172,7 @@ class AssessorTest {
                         "",
                         "recover restore 20261218T020000Z.db prod --without etcd3 --without etcd4 --without etcd5");
         assertThat(assessment.advice().getFirst().effect())
-                .contains("from etcd2, up to revision 0 at least (15 at most)", "at least 10 later writes are lost");
+                .contains("from etcd2, up to revision 0 or later (at most 15)", "at least 10 later writes are lost");
         ViewGolden.of(AssessorTest.class).check("quorum-lost", new AssessmentView(assessment));
     }
 
