@@ -121,7 +121,7 @@ class KilledRecoveryE2E {
 
     private static void loseQuorum() {
         for (String host : List.of("etcd2", "etcd3")) {
-            on(host, "systemctl stop etcd && rm -r /var/lib/etcd/member");
+            on(host, "systemctl stop etcd && rm -r /var/lib/etcd/member /etc/etcd/etcd.conf.yml");
         }
     }
 
