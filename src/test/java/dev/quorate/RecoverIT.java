@@ -157,6 +157,23 @@ class RecoverIT {
     }
 
     @Test
+    @Order(2)
+    @Tag("long")
+    void rejoinsTheMembersThatAForcedMemberHasRemoved() throws Exception {
+        Host host = cluster.host("etcd3");
+        Path configuration = host.root().resolve("etc/etcd/etcd.conf.yml");
+        String usual = Files.readString(configuration);
+        Files.writeString(configuration, usual + "force-new-cluster: true\n");
+        host.services().restart("etcd");
+        new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofSeconds(1))
+                .until(() -> run("recover").output().contains("or: recover member etcd2"));
+        Files.writeString(configuration, usual);
+
+        assertThat(type("recover member etcd1 --yes; recover member etcd2 --yes; recover; get kept"))
+                .contains("healthy", VALUE);
+    }
+
+    @Test
     @Order(3)
     @Tag("long")
     void replacesACaWhoseKeyIsLostOnlyIfToldTo() throws Exception {

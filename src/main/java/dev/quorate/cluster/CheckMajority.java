@@ -47,6 +47,9 @@ record CheckMajority(String member, RunningCluster others) implements Step {
     }
 
     private StepState judge(MemberHashes found, List<MemberState> voters, int needed) {
+        if (needed == 1 && voters.stream().anyMatch(MemberState::healthy)) {
+            return StepState.done("the cluster has only one voting member");
+        }
         if (found.differ()) {
             return StepState.blocked(
                     "the other members differ, too; " + found.text(voters),
