@@ -69,4 +69,13 @@ final class AppliedFile {
             ClusterFile.write(cluster.home().applied(), ClusterFile.read(copy).text(), true);
         }
     }
+
+    /** Whether the members are on record as using no certificates. */
+    static boolean isWithoutCertificates(ClusterHome home) {
+        return Optional.of(home.applied())
+                .filter(Files::exists)
+                .map(ClusterFile::read)
+                .filter(file -> file.faults().isEmpty() && !file.spec().tls().needsCertificates())
+                .isPresent();
+    }
 }

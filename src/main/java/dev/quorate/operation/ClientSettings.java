@@ -46,7 +46,7 @@ public final class ClientSettings {
         Optional<FileNames> client = client(spec);
         boolean here = client.filter(files -> Files.exists(store.directory().resolve(files.certificate())))
                 .isPresent();
-        if (home.isAdopted() && !here) {
+        if (home.isAdopted() && !here && !AppliedFile.isWithoutCertificates(home)) {
             return withMembers(wayIn.require(spec.name()), spec);
         }
         EtcdSettings own =

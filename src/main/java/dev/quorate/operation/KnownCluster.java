@@ -107,11 +107,6 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterHo
                 .isPresent();
     }
 
-    /** Whether the members used certificates when the hosts matched the file last. */
-    boolean hadCertificates() {
-        return AppliedFile.of(this).orElse(spec).tls().needsCertificates();
-    }
-
     /** Whether the cluster has not been created yet: no member is on record as joined. */
     public boolean isNew() {
         return JoinedMembers.of(home).names().isEmpty();

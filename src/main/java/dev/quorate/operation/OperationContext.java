@@ -177,7 +177,7 @@ public record OperationContext(
             return true;
         }
         if (!home().isAdopted()
-                || !cluster.hadCertificates()
+                || AppliedFile.isWithoutCertificates(home())
                 || !pki().certificates().isEmpty()) {
             return false;
         }
