@@ -12,6 +12,7 @@ import dev.quorate.plan.Obstacles;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.node.HostNeeds.Room;
+import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.provision.step.host.CheckHost;
@@ -22,6 +23,7 @@ import dev.quorate.spec.NodeSpec;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -84,10 +86,35 @@ final class Recovery {
 
     /** The record of an interrupted recovery of the same {@code subject}, or a new one. */
     RecoveryRecord record(OperationContext context, String subject) {
-        RecoveryRecord record = RecoveryRecord.of(context.home(), fresh(context.spec(), subject, context.timestamp()));
+        RecoveryRecord fresh = fresh(context.spec(), subject, context.timestamp());
+        RecoveryRecord found = RecoveryRecord.of(context.home(), fresh);
+        RecoveryRecord record = found.equals(fresh) || lostDataSince(found, context) ? fresh : found;
         servedBefore = record.verified();
 
         return record;
+    }
+
+    /**
+     * Whether a member has lost its data after all got theirs from {@code interrupted}. That is a new disaster: the new cluster may
+     * have served, and continuing would bring back older data than the other members have.
+     */
+    private static boolean lostDataSince(RecoveryRecord interrupted, OperationContext context) {
+        Set<StagedData.Progress> progress = EnumSet.noneOf(StagedData.Progress.class);
+        boolean empty = false;
+        try {
+            for (Node node : OperationContext.nodes(context.reached())) {
+                progress.add(new StagedData(node, interrupted.mark()).progress());
+                empty |= node.host().files().stat(node.data()).isEmpty();
+            }
+        } catch (InterruptedException e) {
+            throw new OperatorException(Failure.INTERRUPTION, e);
+        }
+        if (interrupted.verified()) {
+            return empty;
+        }
+        return progress.contains(StagedData.Progress.REPLACED)
+                && !progress.contains(StagedData.Progress.RESTORED)
+                && (empty || progress.contains(StagedData.Progress.NOTHING));
     }
 
     /** Whether an interrupted recovery of the same {@code subject} is continued. */

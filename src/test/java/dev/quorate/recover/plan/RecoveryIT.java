@@ -1,6 +1,7 @@
 package dev.quorate.recover.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.datadir.DataDirectories;
 import dev.quorate.datadir.DataDirectory;
@@ -35,10 +36,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real clusters of three are rebuilt, also by consoles that are killed after every single step. */
 @Timeout(120)
@@ -80,13 +84,7 @@ class RecoveryIT {
         try (LocalCluster cluster = LocalCluster.of(directory, 3)) {
             cluster.up();
             List<String> acknowledged = killWhileWriting(cluster);
-            String survivor = best(cluster);
-            for (String lost : List.of("etcd1", "etcd2", "etcd3")) {
-                if (!lost.equals(survivor)) {
-                    Host host = cluster.host(lost);
-                    host.files().delete(host.root().resolve("var"));
-                }
-            }
+            String survivor = loseAllButTheBest(cluster, "var");
             Map<String, String> original = sums(data(cluster, survivor));
 
             Set<String> killedAfter = recover(cluster, new ForceNewCluster("lab", recovery()));
@@ -105,6 +103,45 @@ class RecoveryIT {
                     .satisfies(parked -> assertThat(sums(parked)).isEqualTo(original));
             assertThat(cluster.up().changes()).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"verify cluster, var/lib/etcd", "verify cluster, var", "record new cluster, var"})
+    void aSecondDisasterDoesNotContinueAnInterruptedRecovery(String killedAfter, String lost) throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(directory, 3)) {
+            cluster.up();
+            loseAllButTheBest(cluster, lost);
+            assertThatThrownBy(() -> force(cluster, new Killing(killedAfter::equals)))
+                    .isInstanceOf(ConsoleKilled.class);
+            try (EtcdClient client = cluster.connect()) {
+                client.keys().put(PutRequest.of(Bytes.of("between"), Bytes.of("1")));
+            }
+            loseAllButTheBest(cluster, lost);
+
+            force(cluster, PlanListener.NONE);
+
+            assertThat(cluster.missing(List.of("between"))).isEmpty();
+            assertThat(revision(cluster)).isGreaterThan(2 * BUMP);
+        }
+    }
+
+    private static void force(LocalCluster cluster, PlanListener listener) {
+        cluster.operations()
+                .change(cluster.known(), new ForceNewCluster("lab", recovery()), listener)
+                .requireClear();
+    }
+
+    /** Crashes all members, deletes {@code lost} on two hosts, and returns the third. */
+    private static String loseAllButTheBest(LocalCluster cluster, String lost) throws InterruptedException {
+        cluster.close();
+        String survivor = best(cluster);
+        for (String member : List.of("etcd1", "etcd2", "etcd3")) {
+            if (!member.equals(survivor)) {
+                Host host = cluster.host(member);
+                host.files().delete(host.root().resolve(lost));
+            }
+        }
+        return survivor;
     }
 
     /** Crashes all members at once under load. Returns the keys whose writing was acknowledged. */
@@ -159,7 +196,7 @@ class RecoveryIT {
         while (true) {
             try {
                 cluster.operations()
-                        .change(cluster.known(), operation, new Killing(killedAfter))
+                        .change(cluster.known(), operation, new Killing(killedAfter::add))
                         .requireClear();
                 return killedAfter;
             } catch (ConsoleKilled e) {
@@ -196,10 +233,10 @@ class RecoveryIT {
         }
     }
 
-    private record Killing(Set<String> before) implements PlanListener {
+    private record Killing(Predicate<String> after) implements PlanListener {
         @Override
         public void stepFinished(StepOutcome outcome) {
-            if (outcome.changed() && before.add(outcome.step().title())) {
+            if (outcome.changed() && after.test(outcome.step().title())) {
                 throw new ConsoleKilled();
             }
         }
