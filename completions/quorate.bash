@@ -92,7 +92,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'kv diff')
         flags=(--rev)
-        kinds=('--rev=live' '1=live')
+        kinds=('--rev=live' '*=live')
         ;;
     'kv revert')
         flags=(--prefix --rev --last --undo-file)

@@ -69,7 +69,7 @@ function __quorate_at # what may stand at a place among the command words
             set -a __quorate_kinds '--limit=' '1=live'
         case 'kv diff'
             set -a __quorate_flags --rev\t'the revision to compare with now, or two to compare with each other'
-            set -a __quorate_kinds '--rev=live' '1=live'
+            set -a __quorate_kinds '--rev=live' '*=live'
         case 'kv revert'
             set -a __quorate_flags --prefix\t'revert all keys that begin with the key' --rev\t'the revision that has what the keys are to be again' --last\t'undo what the last line from this machine wrote' --undo-file\t'restore the keys in an undo file of del'
             set -a __quorate_kinds '--rev=live' '--undo-file=file' '1=live'

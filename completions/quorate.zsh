@@ -92,7 +92,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'kv diff')
         flags=('--rev:the revision to compare with now, or two to compare with each other')
-        kinds=('--rev=live' '1=live')
+        kinds=('--rev=live' '*=live')
         ;;
     'kv revert')
         flags=('--prefix:revert all keys that begin with the key' '--rev:the revision that has what the keys are to be again' '--last:undo what the last line from this machine wrote' '--undo-file:restore the keys in an undo file of del')

@@ -112,6 +112,31 @@ class KeyHistoryIT {
     }
 
     @Test
+    void comparesTwoRevisionsThatFollowOneFlag() {
+        String first = Long.toString(revisionOf(run("put", "/pair/a", "1", "-w", "json")));
+        String second = Long.toString(revisionOf(run("put", "/pair/a", "2", "-w", "json")));
+        run("put", "/pair/a", "3");
+
+        assertThat(run("kv", "diff", "--rev", first, second, "/pair/").output())
+                .isEqualTo("- /pair/a = 1\n+ /pair/a = 2\n");
+        assertThat(run("kv", "diff", "--rev", first, "/other/", "/pair/")
+                        .error()
+                        .getFirst())
+                .contains("/other/ is not a revision");
+    }
+
+    @Test
+    void doesNotReportDeletedKeysAsUnchangedIfThePrefixFlagIsMissing() {
+        long revision = revisionOf(run("put", "/begins/a", "1", "-w", "json"));
+        run("del", "/begins/a");
+
+        Result refused = run("kv", "revert", "/begins/", "--rev=" + revision, "--yes");
+
+        assertThat(refused.error().getLast()).contains("add --prefix");
+        assertThat(values("/begins/")).isEmpty();
+    }
+
+    @Test
     void writesAKeyWithoutItsLeaseOnceThatHasEnded() {
         String lease = run("lease", "grant", "600").output().split(" ")[1];
         run("put", "/leased", "v", "--lease=" + lease);

@@ -8,6 +8,7 @@ import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
+import dev.quorate.command.Values;
 import dev.quorate.etcd.Bytes;
 import dev.quorate.output.OutputFormat;
 import dev.quorate.session.Connections;
@@ -25,8 +26,8 @@ public final class KeyHistoryCommands implements CommandGroup {
             ValueTypes.DECIMAL.named("revision").completing(CompletionKind.REVISION);
 
     private static final Argument<String> KEY = Argument.required("key", ValueTypes.KEY, "the key");
-    private static final Argument<String> PREFIX =
-            Argument.required("prefix", ValueTypes.KEY, "what the keys begin with; \"\" for all");
+    private static final Argument<List<String>> PREFIX = Argument.oneOrMore(
+            "prefix", ValueTypes.KEY, "what the keys begin with; \"\" for all. The second revision may come before it");
     private static final Flag<Long> LIMIT =
             Flag.value("limit", ValueTypes.DECIMAL, 100L, "maximum number of versions, the newest");
     private static final Flag<List<Long>> REVISIONS =
@@ -60,10 +61,11 @@ public final class KeyHistoryCommands implements CommandGroup {
                                 - is what was there, + what came in its place.
 
                                   kv diff --rev 41 /app/
-                                  kv diff --rev 41 --rev 57 /app/
+                                  kv diff --rev 41 57 /app/
                                 """)
                         .arguments(PREFIX)
                         .flags(REVISIONS)
+                        .inScripts(KeyHistoryCommands::revisions)
                         .runs(this::diff),
                 Reversion.declaration().group(GROUP).answeredByMembers().runs(reversion::run));
     }
@@ -84,10 +86,15 @@ public final class KeyHistoryCommands implements CommandGroup {
     }
 
     private void diff(Invocation line) {
-        KeyChanges.Source changes = RevisionPair.of(line.get(REVISIONS))
-                .changes(connections.client().keys(), line.get(PREFIX));
+        KeyChanges.Source changes = revisions(line)
+                .changes(connections.client().keys(), line.get(PREFIX).getLast());
         try (KeyChanges open = changes.open()) {
             line.print(new KeyChangesView(open, line.hex()));
         }
+    }
+
+    private static RevisionPair revisions(Values line) {
+        List<String> words = line.get(PREFIX);
+        return RevisionPair.of(line.get(REVISIONS), words.subList(0, words.size() - 1));
     }
 }

@@ -11,10 +11,12 @@ import dev.quorate.command.Values;
 import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Keys;
+import dev.quorate.etcd.RangeRequest;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Confirmation;
 import dev.quorate.guard.Risk;
+import dev.quorate.output.Quoting;
 import dev.quorate.session.Connections;
 import dev.quorate.undo.KeyChanges;
 import dev.quorate.undo.KeyRestore;
@@ -111,9 +113,35 @@ final class Reversion {
             return fromFile(line, keys);
         }
         Bytes key = Bytes.of(line.get(KEY).orElseThrow());
-        KeyRange range = line.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key);
         long revision = line.get(REVISION).orElseThrow();
+        KeyRange range = meansPrefix(line, keys, key, revision) ? KeyRange.prefix(key) : KeyRange.single(key);
         return KeyChanges.fromNow(keys, range, () -> KeyChanges.at(keys, range, revision));
+    }
+
+    /**
+     * Without {@code --prefix}, a word that is only the beginning of keys is a prefix if the operator confirms the changes.
+     *
+     * @throws OperatorException if nobody would be asked
+     */
+    private static boolean meansPrefix(Invocation line, Keys keys, Bytes key, long revision) {
+        if (line.get(PREFIX)
+                || hasKeys(keys, KeyRange.single(key), revision)
+                || !hasKeys(keys, KeyRange.prefix(key), revision)) {
+            return line.get(PREFIX);
+        }
+        String found = Quoting.of(key.unsafeArray()) + " is not a key, but the beginning of keys";
+        if (!line.interactive() || line.assumeYes()) {
+            throw OperatorException.of(ExitCode.MISSING, found, "add --prefix to revert them");
+        }
+        line.note(found + ": using --prefix");
+        return true;
+    }
+
+    /** Now or at {@code revision}. */
+    private static boolean hasKeys(Keys keys, KeyRange range, long revision) {
+        RangeRequest count = RangeRequest.of(range).withCountOnly(true);
+        return keys.range(count).count() > 0
+                || keys.range(count.withRevision(revision)).count() > 0;
     }
 
     private List<KeyChanges.Source> lastWrites(Keys keys) {

@@ -5,8 +5,10 @@ import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Keys;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.output.Quoting;
 import dev.quorate.undo.KeyChanges;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Two revisions to compare.
@@ -15,8 +17,13 @@ import java.util.List;
  */
 record RevisionPair(long before, long after) {
 
-    /** @throws OperatorException unless there are one or two valid revisions */
-    static RevisionPair of(List<Long> revisions) {
+    /**
+     * @param further the words between {@code --rev} and the prefix
+     * @throws OperatorException unless there are one or two valid revisions
+     */
+    static RevisionPair of(List<Long> flagged, List<String> further) {
+        List<Long> revisions = Stream.concat(flagged.stream(), further.stream().map(RevisionPair::parse))
+                .toList();
         if (revisions.isEmpty() || revisions.size() > 2) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
@@ -25,6 +32,16 @@ record RevisionPair(long before, long after) {
         }
         revisions.forEach(RevisionPair::requireRevision);
         return new RevisionPair(revisions.getFirst(), revisions.size() == 2 ? revisions.getLast() : 0);
+    }
+
+    private static long parse(String word) {
+        if (!word.matches("[0-9]{1,18}")) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    Quoting.of(word) + " is not a revision",
+                    "name one prefix, after the revisions: kv diff --rev 41 57 PREFIX");
+        }
+        return Long.parseLong(word);
     }
 
     static void requireRevision(long revision) {
