@@ -82,6 +82,9 @@ final class MigrateCommands implements CommandGroup {
         for (String member : open) {
             move(line, migration, member, options);
         }
+        if (line.dryRun() && open.size() > 1) {
+            line.note("approve the first hash: each later plan gets another when the one before it has run");
+        }
     }
 
     private void move(Invocation line, MemberMigration migration, String member, PlanOptions options) throws Exception {

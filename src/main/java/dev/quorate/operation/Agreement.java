@@ -63,8 +63,8 @@ record Agreement(Invocation line, OwnNames names, Function<PlanReport, Risk> ris
         requireWay(plan.report());
         throw OperatorException.of(
                 ExitCode.INVALID_INPUT,
-                "this plan is not the approved one (" + approved.text() + "), so it was not run",
-                "review it, then approve its hash");
+                "the plan shown last is not the approved one (" + approved.text() + "), so it was not run",
+                "review it, then approve its hash; if the command has several plans, any before it are done");
     }
 
     /** Whether there is something to do, and no obstacle prevents it. */

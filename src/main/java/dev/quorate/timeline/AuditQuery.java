@@ -41,7 +41,7 @@ record AuditQuery(Optional<String> cluster, Instant since, boolean all, int limi
             notes.accept("Warning: damaged lines are left out (%d); find them with: audit verify".formatted(damaged));
         }
         if (matching.get() > limit) {
-            notes.accept("showing the last %d of %d entries".formatted(limit, matching.get()));
+            notes.accept("showing the last %d of %d entries; --limit shows more".formatted(limit, matching.get()));
         }
         return List.copyOf(newest.values());
     }
