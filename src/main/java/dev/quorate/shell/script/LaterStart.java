@@ -1,16 +1,9 @@
 package dev.quorate.shell.script;
 
-import dev.quorate.command.CommandSpec;
-import dev.quorate.command.Effect;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
-import dev.quorate.shell.line.BindException;
-import dev.quorate.shell.line.ParsedLine;
-import dev.quorate.shell.line.SourceText;
-import dev.quorate.shell.script.Statement.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Leaves out the beginning of a script that has been checked: {@code run FILE --from LINE}. Of the statements before that
@@ -21,7 +14,7 @@ import java.util.Optional;
  */
 record LaterStart(LineChecker lines, int number) {
 
-    /** @throws OperatorException if no statement outside a block begins at the line */
+    /** @throws OperatorException if no statement outside a block begins at the line, or the state there is unknown */
     Script of(Script script) {
         Statement first = script.statements().stream()
                 .filter(statement -> statement.source().number() >= number)
@@ -39,52 +32,19 @@ record LaterStart(LineChecker lines, int number) {
                             + first.source().number());
         }
         int index = script.statements().indexOf(first);
-        List<Statement> statements = new ArrayList<>(needed(script.statements().subList(0, index)));
-        statements.addAll(script.statements().subList(index, script.statements().size()));
+        List<Statement> rest =
+                script.statements().subList(index, script.statements().size());
+        Script before = new Script(script.name(), script.statements().subList(0, index));
+        List<Statement> statements = new ArrayList<>(new SkippedLines(lines, refusal(script)).neededBy(rest, before));
+        statements.addAll(rest);
         return new Script(script.name(), statements);
     }
 
     private OperatorException refused(Script script, String why) {
-        return OperatorException.of(
-                ExitCode.BAD_ARGUMENTS, script.name() + " cannot start from line " + number + ": " + why);
+        return OperatorException.of(ExitCode.BAD_ARGUMENTS, refusal(script) + why);
     }
 
-    private List<Statement> needed(List<Statement> before) {
-        return before.stream().flatMap(each -> needed(each).stream()).toList();
-    }
-
-    private Optional<Statement> needed(Statement statement) {
-        return switch (statement) {
-            case Statement.OnError handler -> Optional.of(handler);
-            case Statement.Let let -> Optional.of(let).filter(this::onlyReads).map(same -> same);
-            case Statement.Command command ->
-                declared(command.source()).filter(CommandSpec::changesSession).map(use -> command);
-            case Statement.Include include -> {
-                Script script = include.script();
-                yield Optional.of(new Statement.Include(
-                        include.source(), new Script(script.name(), needed(script.statements()))));
-            }
-            case Statement.If choice -> Optional.empty();
-            case Statement.For loop -> Optional.empty();
-        };
-    }
-
-    private boolean onlyReads(Statement.Let let) {
-        return switch (let.value()) {
-            case Value.Text text -> true;
-            case Value.OfCluster value -> true;
-            case Value.Answer answer ->
-                declared(answer.line())
-                        .filter(command -> command.effect() == Effect.READS)
-                        .isPresent();
-        };
-    }
-
-    private Optional<CommandSpec> declared(SourceText line) {
-        try {
-            return Optional.of(lines.check(line)).map(ParsedLine::command);
-        } catch (BindException e) {
-            return Optional.empty();
-        }
+    private String refusal(Script script) {
+        return script.name() + " cannot start from line " + number + ": ";
     }
 }

@@ -140,7 +140,7 @@ final class ScriptChecker {
     }
 
     /** Adds the names of the variables that {@code block} sets. */
-    private static void addNames(List<Statement> block, Set<String> names) {
+    static void addNames(List<Statement> block, Set<String> names) {
         for (Statement statement : block) {
             switch (statement) {
                 case Statement.Let let -> names.add(let.name());

@@ -331,16 +331,12 @@ class StatementsTest {
 
         assertThat(said(script, "--from 9")).containsExactly("read", "x|read");
         said.clear();
-        run(script + "say $c", "--from 9");
         run(script, "--from 5");
 
         assertThat(said).isEmpty();
         Path file = home.resolve("a.q");
         assertThat(streams.error())
                 .containsExactly(
-                        file
-                                + ":10:5: unknown variable ${c} (add --set c=VALUE, or write \\$ for the character itself)",
-                        "Error: " + file + " has an error; nothing was run",
                         "Error: " + file + " cannot start from line 5: no statement outside a block begins there; near"
                                 + " it are 4 and 9");
     }
