@@ -96,7 +96,8 @@ class EndpointsIT {
 
         for (Result result : List.of(flag, connect, set)) {
             assertThat(result.status()).isNotZero();
-            assertThat(result.error().getFirst()).startsWith("Error: ").doesNotContain("internal error", "secret");
+            assertThat(result.error()).anyMatch(line -> line.startsWith("Error: "));
+            assertThat(result.error().toString()).doesNotContain("internal error", "secret");
             assertThat(result.output()).isEmpty();
         }
         assertThat(variable.error().getFirst()).doesNotContain("internal error", "secret");

@@ -147,4 +147,24 @@ class ExplainIT {
                 .with("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text())
                 .run("-c", lines);
     }
+
+    @Test
+    void checksTheValuesOfSettingsBeforeAScriptRuns() throws Exception {
+        Program.Result result = run("put /first 1; set dry-run maybe");
+
+        assertThat(result.error().toString()).contains("maybe", "nothing was run");
+    }
+
+    @Test
+    void takesOnForASettingThatIsTrueOrFalse() throws Exception {
+        assertThat(run("set dry-run on; put /on 1; set dry-run off; assert not exists /on")
+                        .status())
+                .isZero();
+    }
+
+    @Test
+    void saysThatAValueIsNoReferenceToASecretUnlessItIsQuoted() throws Exception {
+        assertThat(run("put /sec @env:HOME; del /sec").error().toString()).contains("stored as it is");
+        assertThat(run("put /sec '@env:HOME'; del /sec").error().toString()).doesNotContain("stored as it is");
+    }
 }

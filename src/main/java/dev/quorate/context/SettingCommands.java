@@ -9,11 +9,13 @@ import dev.quorate.command.Invocation;
 import dev.quorate.command.Secrecy;
 import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
+import dev.quorate.command.Values;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Session;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.SettingName;
+import dev.quorate.session.SettingValues;
 import java.util.Arrays;
 import java.util.List;
 
@@ -58,6 +60,7 @@ public final class SettingCommands implements CommandGroup {
                         .changesSession()
                         .details("context explain shows all settings and where each came from.")
                         .arguments(NAME, VALUE)
+                        .inScripts(SettingCommands::checkValue)
                         .explainedBy(line -> resolver.differences(sessions.standing(), withValue(line))
                                 .forEach(line::note))
                         .runs(this::set),
@@ -87,7 +90,21 @@ public final class SettingCommands implements CommandGroup {
     }
 
     private Session withValue(Invocation line) {
-        return resolver.with(sessions.standing(), line.get(NAME), line.get(VALUE));
+        return resolver.with(sessions.standing(), line.get(NAME), value(line));
+    }
+
+    /** Files are checked when the line runs, because an earlier line may create them. */
+    private static void checkValue(Values line) {
+        if (!line.get(NAME).type().equals(ValueTypes.FILE)) {
+            SettingValues.check(line.get(NAME), value(line));
+        }
+    }
+
+    /** Every switch can be set to on or off, though etcdctl's flags take only true or false. */
+    private static String value(Values line) {
+        String word = line.get(VALUE);
+        boolean switched = line.get(NAME).type().equals(ValueTypes.BOOL) && (word.equals("on") || word.equals("off"));
+        return switched ? String.valueOf(word.equals("on")) : word;
     }
 
     private Session withoutValue(Invocation line) {

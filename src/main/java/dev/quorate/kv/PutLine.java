@@ -4,6 +4,7 @@ import dev.quorate.command.Argument;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.CompletionKind;
 import dev.quorate.command.Flag;
+import dev.quorate.command.Secrecy;
 import dev.quorate.command.ValueFile;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.command.Values;
@@ -48,7 +49,8 @@ final class PutLine {
                 .sends("KV.Put")
                 .details("""
                         In the console and in scripts, a path after @ stores the content of that file. It must begin with \
-                        ./, ../, ~/ or / and have no quotes; any other value is stored as it is. From a shell, use \
+                        ./, ../, ~/ or / and have no quotes; any other value is stored as it is, also @env:NAME and \
+                        @ask:QUESTION. From a shell, use \
                         --from-file. Tab after the key offers its present value.
                         """)
                 .example("put /app/limit 100")
@@ -101,8 +103,13 @@ final class PutLine {
         return line.get(FILE).map(Path::of).or(() -> line.get(VALUE).flatMap(word -> ValueFile.named(word, line)));
     }
 
-    /** A note for a value that is stored as it is, though it looks as if a file was meant. */
+    /** A note for a value that is stored as it is, though it looks as if a file or a secret was meant. */
     static Optional<String> remark(Values line) {
+        if (line.endsWithBareWord()
+                && line.get(VALUE).filter(Secrecy::isReference).isPresent()) {
+            return Optional.of(
+                    "the text was stored as it is: only passwords and tokens can be references; use --from-file for a secret value");
+        }
         return line.get(VALUE)
                 .filter(word -> word.startsWith("@") && file(line).isEmpty())
                 .map(word -> word.substring(1))

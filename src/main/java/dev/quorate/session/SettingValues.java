@@ -108,4 +108,9 @@ public record SettingValues(Map<SettingName, String> words) {
     public String toString() {
         return words.keySet().toString();
     }
+
+    /** @throws OperatorException if {@code word} is not a valid value of {@code name} */
+    public static void check(SettingName name, String word) {
+        NONE.with(name, word).checked(SettingName::word);
+    }
 }
