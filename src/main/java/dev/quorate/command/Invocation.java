@@ -54,6 +54,9 @@ public interface Invocation extends CheckedLine {
     /** Whether the operator can be asked: there is a terminal, and {@code --yes} is not set. */
     boolean interactive();
 
+    /** Whether the line was typed at the prompt with {@code > FILE} or {@code | COMMAND}. The operator still sees its notes. */
+    boolean redirectedAtPrompt();
+
     /** Whether {@code --dry-run} is set: show what would be done, but change nothing. */
     boolean dryRun();
 

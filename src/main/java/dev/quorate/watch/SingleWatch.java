@@ -33,7 +33,8 @@ record SingleWatch(Invocation line, Watches watches, WatchLine watch) {
     }
 
     private boolean continues(WatchCoverage coverage) {
-        boolean readByOperator = line.interactive() && line.format() == OutputFormat.AUTO;
+        boolean readByOperator = line.interactive()
+                && line.format() == (line.redirectedAtPrompt() ? OutputFormat.SIMPLE : OutputFormat.AUTO);
         return readByOperator
                 && watch.command().isEmpty()
                 && coverage.resumption().isPresent();

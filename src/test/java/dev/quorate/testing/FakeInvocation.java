@@ -35,6 +35,7 @@ public final class FakeInvocation implements Invocation {
     private boolean dryRun;
     private boolean silent;
     private boolean assumeYes;
+    private boolean redirected;
 
     public FakeInvocation(Values values, OutputFormat format) {
         this.values = values;
@@ -181,5 +182,16 @@ public final class FakeInvocation implements Invocation {
     @Override
     public boolean hex() {
         return false;
+    }
+
+    /** As if the line was typed at the prompt with {@code > FILE}. */
+    public FakeInvocation redirected() {
+        redirected = true;
+        return atTerminal();
+    }
+
+    @Override
+    public boolean redirectedAtPrompt() {
+        return redirected;
     }
 }

@@ -74,4 +74,11 @@ class SingleWatchTest {
 
         assertThat(starts).containsExactly(5L);
     }
+
+    @Test
+    void continuesIntoAFileThatWasNamedAtThePrompt() throws Exception {
+        run(new FakeInvocation(line("watch", "k"), OutputFormat.SIMPLE).redirected());
+
+        assertThat(starts).containsExactly(0L, 40L);
+    }
 }

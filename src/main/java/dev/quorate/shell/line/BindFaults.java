@@ -168,4 +168,19 @@ public final class BindFaults {
     private static String usage(CommandSpec command) {
         return "usage: " + Usage.of(command);
     }
+
+    /** After {@code !ls;} a command must be written in full: {@code rm f} must not be taken for {@code del f}. */
+    static void refuseIfMeantForShell(SourceText line, CommandNode root) throws BindException {
+        if (!line.afterShell()) {
+            return;
+        }
+        Word first = line.words().getFirst();
+        boolean option = first.text().startsWith("-") || first.text().startsWith("@");
+        if (!option && !first.data() && root.child(first.text()).isEmpty()) {
+            throw new BindException(
+                    first,
+                    "unknown command \"" + first.text() + "\"",
+                    "; ends the shell command before it: to give the shell both, write (A; B) or A && B");
+        }
+    }
 }

@@ -34,6 +34,7 @@ public final class Binder {
 
     /** @throws BindException with the invalid word */
     public ParsedLine bind(SourceText line) throws BindException {
+        BindFaults.refuseIfMeantForShell(line, catalog.root());
         Optional<LegacySpellings.Rewritten> old = LegacySpellings.rewrite(line, catalog);
         ParsedLine bound = old.isPresent()
                 ? bindAsSpelled(old.get().line()).withRemark(old.get().remark())

@@ -22,6 +22,9 @@ final class LineWords {
     private List<Word> current = command;
     private int ampersand = -1;
 
+    /** The position after the {@code ;} that ended the last line, if that line had a command for the shell. */
+    private int afterShell = -1;
+
     boolean isEmpty() {
         return command.isEmpty();
     }
@@ -94,7 +97,9 @@ final class LineWords {
         boolean background = ampersand >= 0;
         String text = cursor.withoutBlanksAtEnd(begin, background ? ampersand : cursor.position())
                 .stripLeading();
-        SourceText line = new SourceText(command, text, Optional.empty(), false, List.of(), parts, background);
+        SourceText line = new SourceText(
+                command, text, Optional.empty(), false, List.of(), parts, background, begin == afterShell);
+        afterShell = cursor.sees(";") && !line.forShell().isEmpty() ? cursor.position() + 1 : -1;
         ampersand = -1;
         command.clear();
         parts.clear();

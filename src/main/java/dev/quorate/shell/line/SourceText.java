@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param openInput the variables of {@code input} whose values are not known yet
  * @param parts the pipes and redirections behind its command
  * @param background whether it ends with {@code &}, which is not part of {@code text}
+ * @param afterShell whether it follows a {@code ;} that ended a command for the system's shell
  */
 public record SourceText(
         List<Word> words,
@@ -26,7 +27,8 @@ public record SourceText(
         boolean inputReshaped,
         List<OpenVariable> openInput,
         List<LinePart> parts,
-        boolean background) {
+        boolean background,
+        boolean afterShell) {
 
     public static final SourceText NONE = new SourceText(List.of(), "");
 
@@ -37,11 +39,11 @@ public record SourceText(
     }
 
     SourceText(List<Word> words, String text) {
-        this(words, text, Optional.empty(), false, List.of(), List.of(), false);
+        this(words, text, Optional.empty(), false, List.of(), List.of(), false, false);
     }
 
     SourceText withInput(String given, boolean reshaped, List<OpenVariable> open) {
-        return new SourceText(words, text, Optional.of(given), reshaped, open, parts, background);
+        return new SourceText(words, text, Optional.of(given), reshaped, open, parts, background, afterShell);
     }
 
     /** The line made from {@code words} of another line, with that line's here-document. */
@@ -53,12 +55,12 @@ public record SourceText(
 
     /** The same, as if it ended with {@code &}. */
     public SourceText inBackground() {
-        return new SourceText(words, text, input, inputReshaped, openInput, parts, true);
+        return new SourceText(words, text, input, inputReshaped, openInput, parts, true, afterShell);
     }
 
     /** The same, with other words. */
     public SourceText saying(List<Word> others) {
-        return new SourceText(others, text, input, inputReshaped, openInput, parts, background);
+        return new SourceText(others, text, input, inputReshaped, openInput, parts, background, afterShell);
     }
 
     /** The variables whose values are not known yet, in its words, its input and its parts. */
@@ -77,7 +79,8 @@ public record SourceText(
                 inputReshaped || OpenVariable.reshape(openInput, values),
                 List.of(),
                 parts.stream().map(part -> part.filled(values)).toList(),
-                background);
+                background,
+                afterShell);
     }
 
     /** The same, with {@code values} for some of its variables, to be checked before the others are known. */
@@ -89,7 +92,8 @@ public record SourceText(
                 inputReshaped || OpenVariable.reshape(openInput, values),
                 OpenVariable.without(openInput, values),
                 parts.stream().map(part -> part.assuming(values)).toList(),
-                background);
+                background,
+                afterShell);
     }
 
     /** The line made from the arguments of a process, which are taken literally. */

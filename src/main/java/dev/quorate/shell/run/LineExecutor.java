@@ -138,7 +138,12 @@ public final class LineExecutor {
         Session session = guard.session();
         line.remark().ifPresent(streams.error()::line);
         boolean paged = session.options().pager() && !guard.script();
-        LineOutput.of(line, paged ? streams : streams.withoutPager()).take(output -> {
+        Streams shown = paged ? streams : streams.withoutPager();
+        boolean dryScript = guard.script()
+                && sessions.current().options().dryRun()
+                && session.options().dryRun();
+        LineOutput target = dryScript ? LineOutput.ofDryRun(line, shown) : LineOutput.of(line, shown);
+        target.take(output -> {
             LineInvocation invocation = new LineInvocation(line, guard, output);
             safeguards.audit().around(line, session, streams.error(), () -> {
                 try {

@@ -253,4 +253,9 @@ public final class LineInvocation implements Invocation, PositionalWords {
     public boolean hex() {
         return options.hex();
     }
+
+    @Override
+    public boolean redirectedAtPrompt() {
+        return !guard.script() && line.pipeline().target().isPresent();
+    }
 }

@@ -1,8 +1,11 @@
 package dev.quorate.shell.run;
 
 import dev.quorate.command.Effect;
+import dev.quorate.command.Secrecy;
+import dev.quorate.output.Surface;
 import dev.quorate.shell.line.ParsedLine;
 import dev.quorate.shell.line.Pipeline.Target;
+import java.io.OutputStream;
 
 /** Where the output of one line goes: to the streams it was given, to a file, or to a command of the system's shell. */
 interface LineOutput {
@@ -26,6 +29,34 @@ interface LineOutput {
             case Target.ToFile file -> new FileOutput(file, streams);
             case Target.Shell shell -> new ShellOutput(shell.text(), streams, importance(line));
         };
+    }
+
+    /**
+     * For a line of a script that is a dry run as a whole: writes no file and starts no shell. Previews of changes are shown
+     * instead, but data is not. A line that only reads for the shell is left out, because it may not end without its reader.
+     */
+    static LineOutput ofDryRun(ParsedLine line, Streams streams) {
+        return switch (line.pipeline().target().orElse(null)) {
+            case null -> of(line, streams);
+            case Target.ToFile file ->
+                source -> {
+                    streams.error().line("dry run: not written: " + file.file());
+                    source.run(
+                            onlyReads(line) ? streams.writing(OutputStream.nullOutputStream(), Surface.PIPE) : streams);
+                };
+            case Target.Shell shell ->
+                source -> {
+                    streams.error().line("dry run: not run: | " + Secrecy.SHELL.shown(shell.text()));
+                    if (!onlyReads(line)) {
+                        source.run(streams);
+                    }
+                };
+        };
+    }
+
+    private static boolean onlyReads(ParsedLine line) {
+        return importance(line) == ShellOutput.Importance.ENDS_WITH_READER
+                && !line.command().changesSession();
     }
 
     private static ShellOutput.Importance importance(ParsedLine line) {

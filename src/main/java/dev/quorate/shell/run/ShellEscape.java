@@ -13,8 +13,8 @@ import java.util.List;
 /** The command {@code !}, which runs the rest of its line in the system's shell. */
 public final class ShellEscape implements CommandGroup {
 
-    private static final Argument<String> TEXT =
-            Argument.required("command", ValueTypes.SHELL, "the command, exactly as it is typed in a shell");
+    private static final Argument<String> TEXT = Argument.required(
+            "command", ValueTypes.SHELL, "the command, as in a shell; a ; ends it, except in parentheses");
 
     @Override
     public List<CommandSpec> commands() {

@@ -237,4 +237,49 @@ class LineOutputTest {
         assertThat(run("run " + script + " | wc -l")).isZero();
         assertThat(streams.out().strip()).isEqualTo("2");
     }
+
+    @ParameterizedTest
+    @CsvSource({"print >", "print >>", "print | cat >", "await | head -1 >", "change | cat >"})
+    void leavesFilesAloneInTheDryRunOfAScript(String line) throws IOException {
+        Path kept = file("kept");
+        Path script = Files.writeString(directory.resolve("a.q"), line + " " + kept);
+
+        assertThat(run("run " + script + " --dry-run")).isZero();
+
+        assertThat(kept).hasContent("kept");
+        assertThat(streams.error()).anyMatch(note -> note.startsWith("dry run: not "));
+    }
+
+    @Test
+    void savesTheOutputOfASingleLinesDryRun() throws IOException {
+        Path plan = file("");
+        String line = "print --dry-run >> " + plan;
+
+        run(line);
+        run("run " + Files.writeString(directory.resolve("a.q"), line));
+
+        assertThat(Files.readAllLines(plan)).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"print | grep a; echo hi, true", "!ls; cat f, true", "!ls; rm f, true", "print; cat f, false"})
+    void explainsThatASemicolonEndsTheShellCommand(String line, boolean explained) throws IOException {
+        assertThat(run("run " + file(line))).isNotZero();
+
+        assertThat(streams.error().getFirst().contains("; ends the shell command"))
+                .isEqualTo(explained);
+    }
+
+    @Test
+    void tellsACommandOfARedirectionAtThePromptOnly() throws IOException {
+        shell = new ShellFixture(
+                directory,
+                CommandSpec.named("ask", "Asks").runs(line -> line.note(String.valueOf(line.redirectedAtPrompt()))));
+
+        run("ask > /dev/null");
+        run("ask");
+        run("run " + file("ask > /dev/null"));
+
+        assertThat(streams.error()).containsExactly("true", "false", "false");
+    }
 }
