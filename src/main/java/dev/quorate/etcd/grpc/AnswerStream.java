@@ -21,7 +21,13 @@ final class AnswerStream<Q, A> implements AutoCloseable {
     private final ClientCall<Q, A> call;
     private final LinkedBlockingQueue<Arrival<A>> arrivals = new LinkedBlockingQueue<>();
 
-    private AnswerStream(Endpoint endpoint, ClientCall<Q, A> call) {
+    /** How many answers are requested at once: each request wakes the thread of the connection. */
+    private final int batch;
+
+    private int read;
+
+    private AnswerStream(Endpoint endpoint, ClientCall<Q, A> call, int batch) {
+        this.batch = batch;
         this.endpoint = endpoint;
         this.call = call;
     }
@@ -31,7 +37,7 @@ final class AnswerStream<Q, A> implements AutoCloseable {
             Calls.StreamStart start, MethodDescriptor<Q, A> method, CallOptions options, int ahead) {
         ReadyChannel to = start.channel();
         AnswerStream<Q, A> stream =
-                new AnswerStream<>(to.endpoint(), to.channel().newCall(method, options));
+                new AnswerStream<>(to.endpoint(), to.channel().newCall(method, options), Math.max(1, ahead / 4));
         stream.begin(start.headers(), ahead);
         return stream;
     }
@@ -101,7 +107,10 @@ final class AnswerStream<Q, A> implements AutoCloseable {
         return switch (arrival) {
             case Answer<A> answer -> {
                 synchronized (call) {
-                    call.request(1);
+                    read = (read + 1) % batch;
+                    if (read == 0) {
+                        call.request(batch);
+                    }
                 }
                 yield Optional.of(answer.message());
             }
