@@ -66,12 +66,11 @@ recovery_rows() {
     row "restore of 100 MiB on three hosts (beside a shell loop)" "$(middle <"$work/loops")" "$(middle <"$work/restores")"
 }
 
-# The empty line only makes up the two that at_prompt wants.
 assessment_rows() {
     recovery_cluster 5
     "$root/scripts/dev/testhosts" power-off etcd4 etcd5
     sleep 5 # one of them may have led
-    row "\`recover\` of five hosts, two of them off, at the prompt" "" "$(at_prompt "$runs" recover '' | middle)"
+    row "\`recover\` of five hosts, two of them off, at the prompt" "" "$(at_prompt "$runs" recover | middle)"
     "$root/scripts/dev/testhosts" power-on etcd4 etcd5
     hosts_bare
 }
