@@ -12,6 +12,7 @@ recovery_etcdctl() {
 recovery_cluster() {
     "$root/scripts/dev/testhosts" up "$1" >/dev/null
     hosts_bare
+    rm -rf "$QUORATE_HOME/clusters/bench$1" # an earlier row may have built a cluster of this name
     hosts_file "$1" >"$work/hosts.yaml"
     "$quorate" cluster up --file "$work/hosts.yaml" --yes >/dev/null 2>>"$work/errors"
 }
