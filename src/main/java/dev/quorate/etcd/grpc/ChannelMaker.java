@@ -9,6 +9,7 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -39,6 +40,9 @@ final class ChannelMaker implements AutoCloseable {
 
     /** Large enough that one stream fills a fast link. */
     private static final int FLOW_CONTROL_WINDOW = 8 << 20;
+
+    /** In bytes. With netty's 64 KiB, many TLS records of a snapshot arrive in two parts that must be joined. */
+    private static final int LONGEST_READ = 1 << 20;
 
     private static final String STAND_IN = "localhost";
 
@@ -83,6 +87,10 @@ final class ChannelMaker implements AutoCloseable {
                 .maxInboundMetadataSize(MAX_METADATA)
                 .keepAliveTime(settings.keepAlive().time().toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(settings.keepAlive().timeout().toMillis(), TimeUnit.MILLISECONDS);
+        if (traffic == Traffic.BULK) {
+            builder.withOption(
+                    ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, LONGEST_READ));
+        }
         if (settings.limits().requestBytes() > 0) {
             builder.intercept(new RequestLimit(settings.limits().requestBytes()));
         }
