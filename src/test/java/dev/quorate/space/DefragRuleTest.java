@@ -32,6 +32,14 @@ class DefragRuleTest {
     }
 
     @Test
+    void aFullDatabaseIsDefragmentedAlthoughItReportsNoFreeSpaceYet() {
+        assertThat(DefragRule.SCARCE.holds(new MemberSpace("etcd1", 460, 460, Optional.of(420L))))
+                .isTrue();
+        assertThat(DefragRule.SCARCE.holds(new MemberSpace("etcd1", 100, 100, Optional.of(420L))))
+                .isFalse();
+    }
+
+    @Test
     void aQuotaThatIsNotKnownFulfilsNothing() throws Exception {
         MemberSpace unknown = new MemberSpace("etcd1", 500, 200, Optional.empty());
 
