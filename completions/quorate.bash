@@ -301,8 +301,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'cluster resume')
-        flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --passphrase-file --passphrase-env)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --passphrase-file --passphrase-env --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '--approve=' '1=live')
         ;;
     'cluster abort')
         flags=(--file --sudo-password-file --sudo-password-env)
@@ -365,8 +365,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--in-place=live' '1=live')
         ;;
     'recover auth')
-        flags=(--file --passphrase-file --passphrase-env --new-password-file --new-password-env)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--new-password-file=file' '--new-password-env=' '1=live')
+        flags=(--file --passphrase-file --passphrase-env --new-password-file --new-password-env --approve)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--new-password-file=file' '--new-password-env=' '--approve=' '1=live')
         ;;
     'recover certificates')
         flags=(--file --new-ca --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
@@ -489,16 +489,16 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'snapshot schedule')
         words=(status remove)
-        flags=(--file --sudo-password-file --sudo-password-env --every --keep --within --directory --upload --keep-uploaded --rclone-config --login-file --member)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--every=' '--keep=' '--within=' '--directory=' '--upload=' '--keep-uploaded=' '--rclone-config=file' '--login-file=file' '--member=live' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --every --keep --within --directory --upload --keep-uploaded --rclone-config --login-file --member --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--every=' '--keep=' '--within=' '--directory=' '--upload=' '--keep-uploaded=' '--rclone-config=file' '--login-file=file' '--member=live' '--approve=' '1=live')
         ;;
     'snapshot schedule status')
         flags=(--file --sudo-password-file --sudo-password-env)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'snapshot schedule remove')
-        flags=(--file --sudo-password-file --sudo-password-env --member)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --member --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--approve=' '1=live')
         ;;
     runbook)
         kinds=('1=')
@@ -508,15 +508,15 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--depth=' '--lines=' '1=live')
         ;;
     defrag)
-        flags=(--cluster --rolling --when --allow-outage --force)
-        kinds=('--when=')
+        flags=(--cluster --rolling --when --allow-outage --force --approve)
+        kinds=('--when=' '--approve=')
         ;;
     space)
         words=(recover)
         ;;
     'space recover')
-        flags=(--snapshot --no-snapshot --keep --allow-outage --force)
-        kinds=('--snapshot=live' '--keep=')
+        flags=(--snapshot --no-snapshot --keep --allow-outage --force --approve)
+        kinds=('--snapshot=live' '--keep=' '--approve=')
         ;;
     pki)
         words=(init unlock lock revoke crl issue request renew import export list expiring show verify lint rotate-ca)
@@ -550,8 +550,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory' '--file=file' '--profile=:server peer client combined' '--policy=file' '--from=file' '--section=' '--san=' '--subject=' '--key-type=:rsa-2048 rsa-3072 rsa-4096 ec-p256 ec-p384 ec-p521 ed25519' '--key-encoding=:pkcs8 pkcs1 sec1' '--days=' '--certificate-file=' '--key-file=' '--key-usage=:digitalSignature nonRepudiation keyEncipherment dataEncipherment keyAgreement keyCertSign cRLSign encipherOnly decipherOnly' '--extended-key-usage=:serverAuth clientAuth codeSigning emailProtection timeStamping OCSPSigning anyExtendedKeyUsage' '--crl-url=' '--issuer-url=' '--ocsp-url=' '--digest=:sha256 sha384 sha512' '--passphrase-file=file' '--passphrase-env=' '1=live')
         ;;
     'pki renew')
-        flags=(--directory --all --within --new-key --ca --install --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
-        kinds=('--directory=directory' '--within=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '*=live')
+        flags=(--directory --all --within --new-key --ca --install --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        kinds=('--directory=directory' '--within=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '*=live')
         ;;
     'pki import')
         flags=(--directory --name --profile --policy --replace --passphrase-file --passphrase-env)
@@ -582,8 +582,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory' '--file=file' '--member=' '--config=file' '--etcd-version=')
         ;;
     'pki rotate-ca')
-        flags=(--file --until-step --allow-outage --soak --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--until-step=' '--soak=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=(--file --until-step --allow-outage --soak --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--until-step=' '--soak=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     host)
         words=(facts exec logs trust copy-key)
@@ -631,7 +631,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--members=' '--etcd-version=')
         ;;
     'sandbox down')
-        flags=(--purge)
+        flags=(--purge --approve)
+        kinds=('--approve=')
         ;;
     'sandbox status')
         ;;
@@ -656,16 +657,16 @@ _quorate_at() { # what may stand at a place among the command words
     'drill list')
         ;;
     'drill start')
-        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=:disk-lost host-lost quorum-lost all-lost no-space certificates-expired ca-rotated keys-deleted corrupt-member network-split snapshot-damaged upgrade-stopped two-clusters locked-out failing-disk' '2=live')
+        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=:disk-lost host-lost quorum-lost all-lost no-space certificates-expired ca-rotated keys-deleted corrupt-member network-split snapshot-damaged upgrade-stopped two-clusters locked-out failing-disk' '2=live')
         ;;
     'drill check')
         flags=(--file --passphrase-file --passphrase-env --wait)
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--wait=' '1=live')
         ;;
     'drill end')
-        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     history)
         kinds=('1=')

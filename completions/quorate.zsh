@@ -301,8 +301,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'cluster resume')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--park:moves aside existing data of a different etcd in a member'\''s data directory' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable')
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--park:moves aside existing data of a different etcd in a member'\''s data directory' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '--approve=' '1=live')
         ;;
     'cluster abort')
         flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
@@ -365,8 +365,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--in-place=live' '1=live')
         ;;
     'recover auth')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--new-password-file:takes the new password from the first line of this file' '--new-password-env:takes the new password from this variable')
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--new-password-file=file' '--new-password-env=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--new-password-file:takes the new password from the first line of this file' '--new-password-env:takes the new password from this variable' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--new-password-file=file' '--new-password-env=' '--approve=' '1=live')
         ;;
     'recover certificates')
         flags=('--file:the cluster file, instead of the one kept under its name' '--new-ca:creates a new CA if the key of the old one is lost; all clients then need new certificates' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
@@ -489,16 +489,16 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'snapshot schedule')
         next=('status:Shows the age and the last result of scheduled snapshots' 'remove:Removes the snapshot timer from the hosts')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--every:time between two snapshots' '--keep:how many of the newest snapshots stay on each host' '--within:snapshots younger than this stay too: 7d' '--directory:where the hosts keep them (default: /var/backups/etcd/CLUSTER)' '--upload:also copies each to rclone:REMOTE:PATH, with the host'\''s rclone' '--keep-uploaded:how many of the newest uploaded snapshots of each member stay (default: all)' '--rclone-config:rclone configuration to copy to the hosts (default: root'\''s own there)' '--login-file:file with USER:PASSWORD of a user with the role root, to copy to the hosts' '--member:only the host of this member; can be repeated')
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--every=' '--keep=' '--within=' '--directory=' '--upload=' '--keep-uploaded=' '--rclone-config=file' '--login-file=file' '--member=live' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--every:time between two snapshots' '--keep:how many of the newest snapshots stay on each host' '--within:snapshots younger than this stay too: 7d' '--directory:where the hosts keep them (default: /var/backups/etcd/CLUSTER)' '--upload:also copies each to rclone:REMOTE:PATH, with the host'\''s rclone' '--keep-uploaded:how many of the newest uploaded snapshots of each member stay (default: all)' '--rclone-config:rclone configuration to copy to the hosts (default: root'\''s own there)' '--login-file:file with USER:PASSWORD of a user with the role root, to copy to the hosts' '--member:only the host of this member; can be repeated' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--every=' '--keep=' '--within=' '--directory=' '--upload=' '--keep-uploaded=' '--rclone-config=file' '--login-file=file' '--member=live' '--approve=' '1=live')
         ;;
     'snapshot schedule status')
         flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'snapshot schedule remove')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--member:only the host of this member; can be repeated')
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--member:only the host of this member; can be repeated' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--approve=' '1=live')
         ;;
     runbook)
         kinds=('1=')
@@ -508,15 +508,15 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--depth=' '--lines=' '1=live')
         ;;
     defrag)
-        flags=('--cluster:defragments all endpoints of the member list instead of the session'\''s' '--rolling:plans the whole cluster: each member waits until the one before has caught up' '--when:as --rolling, only members for which this holds: '\''fragmented > 40% || free > 200MiB'\''' '--allow-outage:also where the cluster has no quorum meanwhile' '--force:also where this release of etcd can corrupt data by it')
-        kinds=('--when=')
+        flags=('--cluster:defragments all endpoints of the member list instead of the session'\''s' '--rolling:plans the whole cluster: each member waits until the one before has caught up' '--when:as --rolling, only members for which this holds: '\''fragmented > 40% || free > 200MiB'\''' '--allow-outage:also where the cluster has no quorum meanwhile' '--force:also where this release of etcd can corrupt data by it' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--when=' '--approve=')
         ;;
     space)
         next=('recover:Makes a cluster with a full database writable again')
         ;;
     'space recover')
-        flags=('--snapshot:where the snapshot is saved; by default among what is kept of the cluster' '--no-snapshot:saves none before the history is compacted' '--keep:how many of the newest revisions to keep' '--allow-outage:also where the cluster has no quorum meanwhile' '--force:also where this release of etcd can corrupt data by it')
-        kinds=('--snapshot=live' '--keep=')
+        flags=('--snapshot:where the snapshot is saved; by default among what is kept of the cluster' '--no-snapshot:saves none before the history is compacted' '--keep:how many of the newest revisions to keep' '--allow-outage:also where the cluster has no quorum meanwhile' '--force:also where this release of etcd can corrupt data by it' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--snapshot=live' '--keep=' '--approve=')
         ;;
     pki)
         next=('init:Creates a certificate authority (CA)' 'unlock:Keeps the CA'\''s key unlocked in this console for a while' 'lock:Forgets the CA'\''s passphrase' 'revoke:Revokes a certificate and writes the revocation list' 'crl:Writes the revocation list again, with a later expiry' 'issue:Issues one certificate by name, or all certificates of a cluster' 'request:Creates a key and a certificate request (CSR) for an external CA' 'renew:Renews certificates, keeping their names and usages' 'import:Imports a CA or a certificate made by another program' 'export:Exports a certificate with its key and CA for another program' 'list:Lists the certificates in the PKI, or those the members serve' 'expiring:Lists certificates that expire soon, including the CA'\''s' 'show:Shows the contents of a certificate' 'verify:Checks a certificate against its key and its CA' 'lint:Checks names, usages, keys, dates and file modes, and shows how to fix them' 'rotate-ca:Replaces the CA of a cluster while it serves')
@@ -550,8 +550,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory' '--file=file' '--profile=:server peer client combined' '--policy=file' '--from=file' '--section=' '--san=' '--subject=' '--key-type=:rsa-2048 rsa-3072 rsa-4096 ec-p256 ec-p384 ec-p521 ed25519' '--key-encoding=:pkcs8 pkcs1 sec1' '--days=' '--certificate-file=' '--key-file=' '--key-usage=:digitalSignature nonRepudiation keyEncipherment dataEncipherment keyAgreement keyCertSign cRLSign encipherOnly decipherOnly' '--extended-key-usage=:serverAuth clientAuth codeSigning emailProtection timeStamping OCSPSigning anyExtendedKeyUsage' '--crl-url=' '--issuer-url=' '--ocsp-url=' '--digest=:sha256 sha384 sha512' '--passphrase-file=file' '--passphrase-env=' '1=live')
         ;;
     'pki renew')
-        flags=('--directory:the PKI'\''s folder (default: the cluster'\''s own)' '--all:renews every certificate' '--within:certificates that expire within this time' '--new-key:also creates a new key' '--ca:renews the CA'\''s own certificate with the same key, so certificates it signed stay valid' '--install:copies the certificates to the hosts of the cluster in use, and checks that members serve them; used alone, copies existing ones' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--directory=directory' '--within=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '*=live')
+        flags=('--directory:the PKI'\''s folder (default: the cluster'\''s own)' '--all:renews every certificate' '--within:certificates that expire within this time' '--new-key:also creates a new key' '--ca:renews the CA'\''s own certificate with the same key, so certificates it signed stay valid' '--install:copies the certificates to the hosts of the cluster in use, and checks that members serve them; used alone, copies existing ones' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--directory=directory' '--within=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '*=live')
         ;;
     'pki import')
         flags=('--directory:the PKI'\''s folder (default: the cluster'\''s own)' '--name:its name in the PKI (default: that of its file)' '--profile:its profile (default: found from its usages)' '--policy:cfssl'\''s ca-config.json with profiles (default: the imported one)' '--replace:replaces the existing CA with another; the old one is moved aside' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable')
@@ -582,8 +582,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory' '--file=file' '--member=' '--config=file' '--etcd-version=')
         ;;
     'pki rotate-ca')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--until-step:stops after step 1, 2 or 3' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--soak:how long the cluster must keep its leader before the next member is restarted' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--until-step=' '--soak=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--until-step:stops after step 1, 2 or 3' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--soak:how long the cluster must keep its leader before the next member is restarted' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--file=file' '--until-step=' '--soak=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     host)
         next=('facts:Shows system, memory, disk, clock and etcd of each host' 'exec:Runs a command on several hosts at once' 'logs:Shows the journals of several hosts, merged by time' 'trust:Shows SSH host keys and adds unknown ones to known_hosts' 'copy-key:Copies your SSH public key to hosts, asking for the password once')
@@ -631,7 +631,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--members=' '--etcd-version=')
         ;;
     'sandbox down')
-        flags=('--purge:deletes the data, certificates and settings too')
+        flags=('--purge:deletes the data, certificates and settings too' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--approve=')
         ;;
     'sandbox status')
         ;;
@@ -656,16 +657,16 @@ _quorate_at() { # what may stand at a place among the command words
     'drill list')
         ;;
     'drill start')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=:disk-lost host-lost quorum-lost all-lost no-space certificates-expired ca-rotated keys-deleted corrupt-member network-split snapshot-damaged upgrade-stopped two-clusters locked-out failing-disk' '2=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=:disk-lost host-lost quorum-lost all-lost no-space certificates-expired ca-rotated keys-deleted corrupt-member network-split snapshot-damaged upgrade-stopped two-clusters locked-out failing-disk' '2=live')
         ;;
     'drill check')
         flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--wait:checks again until the drill is passed, for at most this time')
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--wait=' '1=live')
         ;;
     'drill end')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     history)
         kinds=('1=')

@@ -2,6 +2,7 @@ package dev.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.testing.PlanHashes;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
@@ -95,7 +96,7 @@ class RecoverE2E {
     }
 
     private static String hashOf(HostedCluster cluster, String line) {
-        return cluster.run(line + " --dry-run").output().replaceFirst("(?s).*--approve (\\w+).*", "$1");
+        return PlanHashes.in(cluster.run(line + " --dry-run").output());
     }
 
     @Tag("long")

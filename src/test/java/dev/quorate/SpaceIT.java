@@ -8,6 +8,7 @@ import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.RangeRequest;
 import dev.quorate.etcd.grpc.JetcdClients;
+import dev.quorate.testing.PlanHashes;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.SteadyWriter;
@@ -47,7 +48,15 @@ class SpaceIT {
                     .contains("save snapshot", "compaction ", "defragment on etcd1", "raised by etcd1", "5 to do");
             assertThat(run(etcd, "put", "a", "b").status()).isNotZero();
 
-            Result recovered = run(etcd, "space", "recover", "--yes");
+            String hash = PlanHashes.in(shown.output());
+            assertThat(run(etcd, "space", "recover", "--keep=2", "--yes", "--approve", hash)
+                            .error())
+                    .anyMatch(line -> line.contains("not the approved one"));
+            assertThat(run(etcd, "defrag", "--approve", hash).error())
+                    .anyMatch(line -> line.contains("no plan to approve without --rolling"));
+            assertThat(run(etcd, "del", "/k").output()).as("a new revision").isEqualTo("1\n");
+
+            Result recovered = run(etcd, "space", "recover", "--approve", hash);
             assertThat(recovered.status()).as(recovered.error().toString()).isZero();
             assertThat(recovered.error().getLast())
                     .startsWith("old values took ")

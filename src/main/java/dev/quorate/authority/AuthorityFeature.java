@@ -13,6 +13,7 @@ import dev.quorate.provision.step.member.RestartRules;
 import dev.quorate.spec.ClusterCertificates;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The {@code pki} commands: a cluster's certificate authority and its certificates. */
@@ -30,11 +31,11 @@ public record AuthorityFeature(SharedServices shared) implements Feature {
                 new CertificateRecoveryCommands(shared));
     }
 
-    private void install(Invocation line) throws Exception {
+    private void install(Invocation line, Optional<PendingRenewal> renewal) throws Exception {
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
         new ClusterCertificates(choice.current().spec()).requireUsed();
         RollingChange.requireNone(shared.operations(), choice.current());
-        InstallCertificates install = new InstallCertificates(RestartRules.USUAL);
+        InstallCertificates install = new InstallCertificates(RestartRules.USUAL, renewal);
         new IssueForAdopted(install.name(), shared, shared.passphrases().once(line))
                 .runIfNeeded(line, choice.current());
         shared.operations().run(line, choice.current(), install);

@@ -47,10 +47,10 @@ final class CertificateCommands implements CommandGroup {
           pki lint --member etcd1=10.0.0.1,etcd1.example.com
         """;
 
-    /** Copies the certificates of the current cluster to its hosts. */
+    /** Copies the certificates of the current cluster to its hosts, after a renewal if there is one. */
     @FunctionalInterface
     interface Installer {
-        void install(Invocation line) throws Exception;
+        void install(Invocation line, Optional<PendingRenewal> renewal) throws Exception;
     }
 
     private final Stores stores;

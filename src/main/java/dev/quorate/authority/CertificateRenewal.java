@@ -104,6 +104,21 @@ final class CertificateRenewal {
         }
     }
 
+    /** The files that a renewal replaces. */
+    List<Path> files(Choice choice) {
+        List<Path> files = new ArrayList<>();
+        if (choice.authority()) {
+            files.add(store.authorityFile());
+        }
+        for (IssuedCertificate each : chosen(choice)) {
+            files.add(each.certificateFile());
+            if (choice.newKey()) {
+                files.add(each.keyFile());
+            }
+        }
+        return files;
+    }
+
     View preview(Choice choice) {
         return new CertificateListView(
                 chosen(choice).stream().map(each -> row(each, "would renew")).toList(), clock.instant());

@@ -2,15 +2,18 @@ package dev.quorate.authority;
 
 import dev.quorate.guard.Risk;
 import dev.quorate.operation.ClusterOperation;
+import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
 import dev.quorate.provision.step.member.RestartRules;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Installs renewed certificates on the hosts. Members are restarted only if the authority they trust was renewed too. */
-record InstallCertificates(RestartRules rules) implements ClusterOperation {
+record InstallCertificates(RestartRules rules, Optional<PendingRenewal> renewal) implements ClusterOperation {
 
     @Override
     public String name() {
@@ -20,8 +23,10 @@ record InstallCertificates(RestartRules rules) implements ClusterOperation {
     @Override
     public List<Stage> plan(OperationContext cluster) {
         CertificateInstallation installation =
-                CertificateInstallation.ofAll(cluster, cluster.pki().authorityFile(), Set::of);
+                CertificateInstallation.ofAll(cluster, cluster.pki().authorityFile(), this::awaited);
         return List.of(
+                Stage.of(renewal.map(pending -> pending.step(cluster.spec().name())))
+                        .onlyIf(!awaited().isEmpty()),
                 cluster.checkAuthority(),
                 installation.distribute(),
                 installation.record(),
@@ -29,11 +34,21 @@ record InstallCertificates(RestartRules rules) implements ClusterOperation {
                 installation.check(),
                 installation.restart(rules),
                 Stage.of(cluster.awaitHealthy()),
-                UpdateBundle.all(cluster.pki(), () -> false));
+                UpdateBundle.all(cluster.pki(), () -> !awaited().isEmpty()));
     }
 
     @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption("members will show the renewed certificates from their next connection on");
+    }
+
+    private Set<Path> awaited() {
+        return Set.copyOf(renewal.map(PendingRenewal::files).orElse(List.of()));
+    }
+
+    /** Renews before the plan connects to members: the console's own certificate may have expired. */
+    @Override
+    public void begin(KnownCluster cluster) {
+        renewal.ifPresent(PendingRenewal::apply);
     }
 }

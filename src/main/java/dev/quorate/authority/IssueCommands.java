@@ -8,6 +8,7 @@ import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.Passphrases;
 import dev.quorate.passphrase.SudoFlags;
@@ -170,17 +171,23 @@ final class IssueCommands implements CommandGroup {
                 .arguments(RENEWED)
                 .flags(PkiFlags.DIRECTORY, ALL, PkiFlags.WITHIN, NEW_KEY, AUTHORITY, INSTALL)
                 .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                .flags(PlanHash.APPROVE)
                 .runs(this::renew);
     }
 
     private void renew(Invocation line) throws Exception {
         requireOwnCluster(line);
-        if (!line.get(INSTALL) || selects(line)) {
-            renewHere(line);
-        }
         if (line.get(INSTALL)) {
-            installer.install(line);
+            installer.install(line, selects(line) ? Optional.of(renewal(line)) : Optional.empty());
+            return;
         }
+        PlanHash.requireNone(line, INSTALL);
+        PendingRenewal renewal = renewal(line);
+        if (line.dryRun()) {
+            line.print(renewal.preview());
+            return;
+        }
+        renewal.apply();
     }
 
     private static void requireOwnCluster(Invocation line) {
@@ -196,19 +203,17 @@ final class IssueCommands implements CommandGroup {
         return !line.get(RENEWED).isEmpty() || line.get(ALL) || line.get(AUTHORITY) || line.given(PkiFlags.WITHIN);
     }
 
-    private void renewHere(Invocation line) {
+    private PendingRenewal renewal(Invocation line) {
         PkiStore store = stores.of(line);
         CertificateRenewal renewing = new CertificateRenewal(store, stores.clock());
         CertificateRenewal.Choice choice = choice(line);
         renewing.requireNoRevoked(choice);
         renewing.requirePlainKeys(choice);
-        if (line.dryRun()) {
-            line.print(renewing.preview(choice));
-            return;
-        }
-        CertificateAuthority authority = passphrases.authority(line, store);
-        renewing.notes(authority, choice).forEach(line::note);
-        line.print(renewing.renew(authority, choice));
+        return new PendingRenewal(renewing, choice, () -> {
+            CertificateAuthority authority = passphrases.authority(line, store);
+            renewing.notes(authority, choice).forEach(line::note);
+            line.print(renewing.renew(authority, choice));
+        });
     }
 
     private static CertificateRenewal.Choice choice(Invocation line) {

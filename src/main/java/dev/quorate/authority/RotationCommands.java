@@ -15,11 +15,13 @@ import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.operation.RollingChange;
 import dev.quorate.operation.RollingFlags;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.pki.store.AuthorityRotation;
+import dev.quorate.plan.PlanReport;
 import dev.quorate.spec.ClusterCertificates;
 import dev.quorate.x509.PassphraseSource;
 import java.util.List;
@@ -65,6 +67,7 @@ final class RotationCommands implements CommandGroup {
                 .arguments(ClusterChoice.NAME)
                 .flags(ClusterChoice.FILE, UNTIL, RollingFlags.OUTAGE, RollingFlags.SOAK)
                 .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                .flags(PlanHash.APPROVE)
                 .runs(this::rotate));
     }
 
@@ -81,8 +84,8 @@ final class RotationCommands implements CommandGroup {
         RollingChange change = new RollingChange(shared.operations(), order);
         List<ClusterOperation> steps = steps(line, rotation, order);
         for (ClusterOperation step : steps) {
-            change.run(line, cluster, step, step.equals(steps.getLast()));
-            if (line.dryRun()) {
+            PlanReport report = change.run(line, cluster, step, step.equals(steps.getLast()));
+            if (line.dryRun() && !report.settled() && !step.equals(steps.getLast())) {
                 line.note("what follows can be shown once this is done");
                 return;
             }

@@ -18,7 +18,6 @@ import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
 import dev.quorate.operation.PlanHash;
 import dev.quorate.operation.PlanOptions;
-import dev.quorate.operation.PlanView;
 import dev.quorate.operation.RollingChange;
 import dev.quorate.operation.RollingFlags;
 import dev.quorate.passphrase.PassphraseFlags;
@@ -117,9 +116,7 @@ public final class ClusterCommands implements CommandGroup {
     private void plan(Invocation line) {
         KnownCluster cluster = choice.cluster(line);
         cluster.remarks().forEach(line::note);
-        PlanReport report = operations.get().preview(cluster, new ClusterUp(options(line)));
-        line.print(PlanView.of(report, cluster.spec(), line.get(FULL)));
-        report.requireClearAsShown();
+        operations.get().show(line, cluster, new ClusterUp(options(line)), line.get(FULL));
     }
 
     private PlanOptions options(Invocation line) {

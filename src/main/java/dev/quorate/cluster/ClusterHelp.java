@@ -48,7 +48,8 @@ final class ClusterHelp {
     static final String PLAN = """
         Inspects every host and changes nothing. Shows the differences in each file and the commands to run. Hosts \
         that differ only in name and address are shown together, with <name> and <address> in their place; for new \
-        files only the number of lines is shown. --full shows everything.
+        files only the number of lines is shown. --full shows everything. The hash at the end is for \
+        'cluster up --approve', which then runs only this plan.
 
         The exit status is 0 if all hosts could be inspected and nothing is in the way, whether there are changes to \
         make or not; %s\

@@ -12,6 +12,7 @@ import dev.quorate.operation.ChangeRecords;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.operation.RollingFlags;
 import dev.quorate.passphrase.PassphraseFlags;
 import java.util.List;
@@ -68,6 +69,7 @@ record RollingCommands(
                                 RollingFlags.OUTAGE,
                                 PassphraseFlags.FILE,
                                 PassphraseFlags.ENVIRONMENT)
+                        .flags(PlanHash.APPROVE)
                         .runs(this::resume),
                 ClusterCommands.command(choice, "abort", "Ends a rolling change before the next member", Effect.WRITES)
                         .details(ABORT)

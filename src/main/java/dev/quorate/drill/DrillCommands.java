@@ -12,6 +12,7 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.KnownCluster;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.passphrase.PassphraseFlags;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.x509.PassphraseSource;
@@ -92,7 +93,7 @@ record DrillCommands(ClusterChoice choice, Supplier<DrillRunner> drills, Functio
     }
 
     private CommandSpec.Builder onHosts(String words, String summary, Effect effect) {
-        return command(words, summary, effect).flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+        return command(words, summary, effect).flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
     }
 
     private void start(Invocation line) throws Exception {

@@ -8,6 +8,8 @@ public enum Refusal {
     UNANSWERED,
     /** Not a refusal by etcd: the request would change something, and a dry run does not send it. */
     DRY_RUN,
+    /** Not a refusal by etcd: the operator answered no, or approved another plan. */
+    NOT_CONFIRMED,
     /** Authentication is enabled, but the client is not logged in. */
     NOT_LOGGED_IN,
     WRONG_PASSWORD,

@@ -3,7 +3,9 @@ package dev.quorate.guard;
 import dev.quorate.command.Invocation;
 import dev.quorate.concurrent.Daemons;
 import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.failure.Refusal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
@@ -51,7 +53,7 @@ public final class Confirmation {
         }
         line.note(risk.consequence());
         if (!agreed(risk)) {
-            throw OperatorException.of(ExitCode.INTERRUPTED, refusal);
+            throw new OperatorException(new Failure(refusal, null, ExitCode.INTERRUPTED, Refusal.NOT_CONFIRMED));
         }
     }
 

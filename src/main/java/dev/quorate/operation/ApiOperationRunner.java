@@ -51,6 +51,7 @@ public final class ApiOperationRunner {
      *     agree
      */
     public PlanReport run(Invocation line, ApiOperation operation) throws Exception {
+        Agreement.requireApprovable(line.command());
         EtcdSettings settings = connections.settings();
         try (KeptClients clients = new KeptClients(tools.clients())) {
             Session session = sessions.current();
@@ -58,9 +59,11 @@ public final class ApiOperationRunner {
             ClusterState state = cluster.look();
             Supplier<Plan> plan = () ->
                     new Plan(operation.name(), "run '" + operation.name() + "' again", operation.plan(cluster, state));
+            Agreement agreement =
+                    new Agreement(line, OwnNames.NONE, Long.toHexString(state.clusterId()), operation::risk, _ -> true);
             if (line.dryRun()) {
                 PlanReport report = preview(plan.get());
-                line.print(new PlanView(report, OwnNames.NONE, false));
+                line.print(agreement.view(report));
                 report.requireClearAsShown();
                 return report;
             }
@@ -68,7 +71,7 @@ public final class ApiOperationRunner {
                     home(session.cluster(), state),
                     operation.name(),
                     tools.clock(),
-                    () -> runAlone(line, operation, plan));
+                    () -> runAlone(line, agreement, plan));
         }
     }
 
@@ -80,10 +83,9 @@ public final class ApiOperationRunner {
         return new ClusterHome(name.map(home::cluster).orElseGet(() -> home.seen(state.clusterId())));
     }
 
-    private PlanReport runAlone(Invocation line, ApiOperation operation, Supplier<Plan> plan) {
-        if (!line.assumeYes()) {
-            PlanReport agreed =
-                    new Agreement(line, OwnNames.NONE, operation::risk, _ -> true).on(() -> preview(plan.get()));
+    private PlanReport runAlone(Invocation line, Agreement agreement, Supplier<Plan> plan) {
+        if (agreement.isNeeded()) {
+            PlanReport agreed = agreement.on(() -> preview(plan.get()));
             if (agreed.settled()) {
                 tellWhy(line, agreed);
                 return agreed;

@@ -43,6 +43,16 @@ public interface ClusterOperation {
         return true;
     }
 
+    /** Whether the operator has agreed to this operation together with the one before it, so that it needs no hash of its own. */
+    default boolean isAgreed() {
+        return false;
+    }
+
+    /** What decides the result although the plan does not show it, without secrets. It is part of the {@link PlanHash}. */
+    default String inputs() {
+        return "";
+    }
+
     /** The members whose hosts the operation connects to. */
     default List<NodeSpec> hosts(ClusterSpec cluster) {
         return cluster.members();

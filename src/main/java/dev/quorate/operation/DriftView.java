@@ -8,6 +8,7 @@ import dev.quorate.plan.Change;
 import dev.quorate.plan.Change.FileChange;
 import dev.quorate.plan.Change.LineChange;
 import dev.quorate.plan.Change.OtherChange;
+import dev.quorate.plan.Change.VaryingChange;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.StepOutcome;
 import dev.quorate.plan.StepState;
@@ -139,7 +140,7 @@ public record DriftView(PlanView plan, List<StepOutcome> differences, List<StepO
             switch (change) {
                 case LineChange(boolean added, String wanted) when added -> compare(wanted, lost, lines);
                 case LineChange _ -> {}
-                case FileChange _, OtherChange _ -> lines.add(change.text());
+                case FileChange _, OtherChange _, VaryingChange _ -> lines.add(change.text());
             }
         }
         lost.forEach(line -> lines.add("unwanted   " + line));

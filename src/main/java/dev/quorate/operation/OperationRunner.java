@@ -61,34 +61,38 @@ public final class OperationRunner {
         run(line, cluster, operation, _ -> StepGate.OPEN);
     }
 
-    void run(
+    /** Returns what was done or, in a dry run, would be done. */
+    PlanReport run(
             Invocation line,
             KnownCluster cluster,
             ClusterOperation operation,
             Function<OperationContext, StepGate> gate)
             throws Exception {
         try {
-            runOrShow(line, cluster, operation, gate);
+            return runOrShow(line, cluster, operation, gate);
         } catch (OperatorException e) {
             throw operation.explained(e);
         }
     }
 
-    private void runOrShow(
+    private PlanReport runOrShow(
             Invocation line,
             KnownCluster cluster,
             ClusterOperation operation,
             Function<OperationContext, StepGate> gate)
             throws Exception {
+        if (operation.asks()) {
+            Agreement.requireApprovable(line.command());
+        }
         String timestamp = tools.timestamp();
         if (line.dryRun()) {
-            PlanView plan = PlanView.of(preview(cluster, operation, timestamp), cluster.spec(), false);
+            PlanReport found = preview(cluster, operation, timestamp);
             line.print(
                     line.command().flags().contains(PlanHash.APPROVE)
-                            ? hashed(line, plan, cluster, operation, timestamp)
-                            : plan);
-            plan.report().requireClearAsShown();
-            return;
+                            ? Agreement.of(line, cluster, operation).view(found)
+                            : PlanView.of(found, cluster.spec(), false));
+            found.requireClearAsShown();
+            return found;
         }
         PlanReport report = ClusterLock.during(
                 cluster.home(),
@@ -97,6 +101,7 @@ public final class OperationRunner {
                 () -> runAlone(line, cluster, operation, timestamp, gate));
         operation.done(line, cluster, report);
         report.requireClear();
+        return report;
     }
 
     private PlanReport runAlone(
@@ -105,14 +110,15 @@ public final class OperationRunner {
             ClusterOperation operation,
             String timestamp,
             Function<OperationContext, StepGate> gate) {
-        if (!operation.asks()) {
+        if (operation.isAgreed() || (!operation.asks() && !line.given(PlanHash.APPROVE))) {
             operation.begin(cluster);
             return change(
                     cluster, operation, timestamp, new Dialogue(new PlanLog(line::note), PlanQuestions.NONE, gate));
         }
         try (PlanProgress progress = new PlanProgress(line::note, tools.working())) {
-            if (!line.assumeYes() || line.given(PlanHash.APPROVE)) {
-                PlanReport agreed = agreed(line, cluster, operation, timestamp);
+            Agreement agreement = Agreement.of(line, cluster, operation);
+            if (agreement.isNeeded()) {
+                PlanReport agreed = agreement.on(() -> preview(cluster, operation, timestamp));
                 if (agreed.settled()) {
                     operation.begin(cluster);
                     progress.nothingToDo(agreed);
@@ -124,22 +130,17 @@ public final class OperationRunner {
         }
     }
 
-    private PlanReport agreed(Invocation line, KnownCluster cluster, ClusterOperation operation, String timestamp) {
-        Agreement agreement = Agreement.of(line, cluster, operation);
-        Optional<PlanHash> approved = line.get(PlanHash.APPROVE);
-        if (approved.isEmpty()) {
-            return agreement.on(() -> preview(cluster, operation, timestamp));
-        }
-        PlanView plan = PlanView.of(preview(cluster, operation, timestamp), cluster.spec(), false);
-        return agreement.by(approved.get(), hashed(line, plan, cluster, operation, timestamp));
-    }
-
-    /** {@code plan} with its hash, unless it cannot run. */
-    private static PlanView hashed(
-            Invocation line, PlanView plan, KnownCluster cluster, ClusterOperation operation, String timestamp) {
-        return Agreement.of(line, cluster, operation).canRun(plan.report())
-                ? plan.with(PlanHash.of(cluster, plan.report(), operation.risk(plan.report()), timestamp))
-                : plan;
+    /**
+     * Prints the plan of {@code operation} and its hash, for a command that only shows plans.
+     *
+     * @param whole whether to show new files in full, and each host separately
+     * @throws OperatorException if a host could not be inspected or a step is refused
+     */
+    public void show(Invocation line, KnownCluster cluster, ClusterOperation operation, boolean whole) {
+        PlanReport found = preview(cluster, operation);
+        Optional<PlanHash> hash = Agreement.of(line, cluster, operation).hash(found);
+        line.print(PlanView.of(found, cluster.spec(), whole).with(hash));
+        found.requireClearAsShown();
     }
 
     private static void ask(Invocation line, String question) {

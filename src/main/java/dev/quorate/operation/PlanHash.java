@@ -3,19 +3,23 @@ package dev.quorate.operation;
 import dev.quorate.command.BadValueException;
 import dev.quorate.command.Flag;
 import dev.quorate.command.ValueType;
+import dev.quorate.command.Values;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.files.Sha256;
 import dev.quorate.guard.Risk;
 import dev.quorate.plan.Change;
 import dev.quorate.plan.PlanReport;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Identifies what a plan would do, so that a script can approve one plan instead of any with {@code --yes}. It covers the cluster
- * file, the risk, and the open steps in their order with their changes. It leaves out the reasons for steps, which contain
- * measurements, and the time in the names of new files.
+ * Identifies what a plan would do, so that a script can approve one plan instead of any with {@code --yes}. It covers the cluster,
+ * the operation's inputs, the risk, and the open steps in their order with their changes. It leaves out what differs between two
+ * dry runs of one plan: the reasons for steps, measurements, and the time in the names of new files.
  *
  * @param text 16 hexadecimal digits of a SHA-256 hash
  */
@@ -28,18 +32,34 @@ public record PlanHash(String text) {
 
     private static final int DIGITS = 16;
 
-    /** @param timestamp with which the plan of {@code dryRun} was made */
-    static PlanHash of(KnownCluster cluster, PlanReport dryRun, Risk risk, String timestamp) {
+    private static final Pattern TIMESTAMP = Pattern.compile("\\d{8}T\\d{6}Z");
+
+    /**
+     * For a command that has a plan only with the flag {@code planning}.
+     *
+     * @throws OperatorException if {@code line}, which has no plan, approves one
+     */
+    public static void requireNone(Values line, Flag<?> planning) {
+        if (line.given(APPROVE)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "%s has no plan to approve without %s"
+                            .formatted(line.command().words(), planning),
+                    "add %s, or leave out --approve".formatted(planning));
+        }
+    }
+
+    /** @param subject identifies the cluster and the inputs of the operation */
+    static PlanHash of(String subject, PlanReport dryRun, Risk risk) {
         Stream<String> steps = dryRun.outcomes().stream()
                 .map(PlanRow::of)
                 .filter(row -> row.state().open())
                 .flatMap(row -> Stream.concat(
                         Stream.of(row.step(), row.target()),
-                        row.changes().stream().map(Change::text)));
-        String content = Stream.concat(
-                        Stream.of(cluster.document().text(), dryRun.plan().name(), risk.consequence()), steps)
-                .collect(Collectors.joining("\0"))
-                .replace(timestamp, "");
+                        row.changes().stream().map(Change::identity)))
+                .map(text -> TIMESTAMP.matcher(text).replaceAll(""));
+        String content = Stream.concat(Stream.of(subject, dryRun.plan().name(), risk.consequence()), steps)
+                .collect(Collectors.joining("\0"));
         return new PlanHash(Sha256.of(content.getBytes(StandardCharsets.UTF_8)).substring(0, DIGITS));
     }
 

@@ -39,8 +39,8 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole, Optiona
         this(report, names, whole, Optional.empty());
     }
 
-    PlanView with(PlanHash known) {
-        return new PlanView(report, names, whole, Optional.of(known));
+    PlanView with(Optional<PlanHash> known) {
+        return new PlanView(report, names, whole, known);
     }
 
     public static PlanView of(PlanReport report, ClusterSpec spec, boolean whole) {
@@ -200,6 +200,7 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole, Optiona
             out.line("\"State\" : " + GoText.quote(row.state().word()));
             out.line("\"Why\" : " + GoText.quote(row.why()));
             row.changes().forEach(change -> out.line("\"Change\" : " + GoText.quote(change.text())));
+            hash.ifPresent(known -> out.line("\"PlanHash\" : " + GoText.quote(known.text())));
             out.line("");
         }
     }

@@ -4,6 +4,8 @@ import dev.quorate.command.Invocation;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.failure.Refusal;
+import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepGate;
 import dev.quorate.provision.node.Node;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -37,21 +40,50 @@ public final class RollingChange {
      * Runs the next operation of the command, as {@link OperationRunner#run} does.
      *
      * @param last whether the command is complete after it, so that its record is deleted
+     * @return what was done or, in a dry run, would be done
      * @throws OperatorException also if the command must stop, or another one is paused
      */
-    public void run(Invocation line, KnownCluster cluster, ClusterOperation operation, boolean last) throws Exception {
+    public PlanReport run(Invocation line, KnownCluster cluster, ClusterOperation operation, boolean last)
+            throws Exception {
         if (cluster.isNew() || line.dryRun()) {
-            operations.run(line, cluster, operation);
-            return;
+            return operations.run(line, cluster, operation, _ -> StepGate.OPEN);
         }
-        try {
-            operations.run(line, cluster, operation, context -> new Gate(line, context));
-        } catch (Stop stop) {
-            throw new OperatorException(stop.failure, stop);
-        }
+        PlanReport report = runRecorded(line, cluster, operation);
         if (last) {
             operations.withRecords(cluster, this::finish);
         }
+        return report;
+    }
+
+    private PlanReport runRecorded(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
+        AtomicBoolean begun = new AtomicBoolean();
+        try {
+            return operations.run(line, cluster, operation, context -> {
+                begun.set(true);
+                return new Gate(line, context);
+            });
+        } catch (Stop stop) {
+            throw new OperatorException(stop.failure, stop);
+        } catch (OperatorException e) {
+            if (!recorded.isEmpty()
+                    && !begun.get()
+                    && e.failure().refusal() == Refusal.NOT_CONFIRMED
+                    && operations.withRecords(cluster, this::pause)) {
+                line.note("%s is paused; to continue: cluster resume %2$s; to end it here: cluster abort %2$s"
+                        .formatted(order.title(), cluster.spec().name()));
+            }
+            throw e;
+        }
+    }
+
+    /** Records that this run has stopped between two operations, unless it was aborted or taken over meanwhile. */
+    private boolean pause(ChangeRecords records) throws InterruptedException {
+        Optional<ChangeRecord> own =
+                records.open().filter(change -> change.run().equals(run));
+        if (own.isPresent()) {
+            records.set(own.get(), ChangeRecord.State.PAUSED);
+        }
+        return own.isPresent();
     }
 
     /**

@@ -18,7 +18,8 @@
  * }</pre>
  *
  * <p>{@link dev.quorate.operation.OperationRunner} does the rest: {@code --dry-run}, the lock, showing the plan, the
- * confirmation, progress. Only what was shown is run: if a host has changed by the time the operator answers, the new
+ * confirmation, progress. The command must declare {@link dev.quorate.operation.PlanHash#APPROVE}.
+ * Only what was shown is run: if a host has changed by the time the operator answers, the new
  * plan is shown and must be confirmed. {@link dev.quorate.operation.OperationContext} has the members on their hosts
  * and the cluster's etcd client. {@link dev.quorate.operation.ClusterStages}, {@link dev.quorate.operation.JoinStages}
  * and {@link dev.quorate.operation.RemovalStages} have the stages that install members, add them to the cluster and

@@ -11,6 +11,11 @@ public sealed interface Change {
     /** The text that is shown, in one line. */
     String text();
 
+    /** What identifies the change when two dry runs are compared. */
+    default String identity() {
+        return text();
+    }
+
     /**
      * The same change with {@code words} applied to its text, so that changes that differ only in names can be shown
      * once.
@@ -62,6 +67,22 @@ public sealed interface Change {
         public Change reworded(UnaryOperator<String> words) {
             return new OtherChange(words.apply(text));
         }
+    }
+
+    /**
+     * A change whose text varies while clients write, because it contains a revision, a size or the member that is furthest ahead.
+     *
+     * @param identity describes it without those
+     */
+    record VaryingChange(String text, String identity) implements Change {
+        @Override
+        public Change reworded(UnaryOperator<String> words) {
+            return new VaryingChange(words.apply(text), identity);
+        }
+    }
+
+    static Change varying(String text, String identity) {
+        return new VaryingChange(text, identity);
     }
 
     static Change file(Path path, String difference) {

@@ -15,6 +15,7 @@ import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.EtcdVersionFlag;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.node.Node;
 import dev.quorate.provision.step.member.StartMember;
@@ -59,6 +60,7 @@ public final class SandboxCommands implements CommandGroup {
                 command("down", "Stops the practice cluster", Effect.DESTROYS)
                         .example("sandbox down --purge")
                         .flags(PURGE)
+                        .flags(PlanHash.APPROVE)
                         .runs(this::down),
                 command("status", "Shows the members' processes", Effect.READS)
                         .example("sandbox status")

@@ -74,4 +74,9 @@ record ScheduleChange(Set<String> members, Optional<SnapshotSchedule> schedule) 
                                                 .orElse("")))
                 .orElse("these hosts will save no more snapshots; the saved ones stay"));
     }
+
+    @Override
+    public String inputs() {
+        return schedule.map(SnapshotSchedule::toString).orElse("");
+    }
 }

@@ -14,6 +14,7 @@ import dev.quorate.operation.ClusterHosts;
 import dev.quorate.operation.HostReply;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
+import dev.quorate.operation.PlanHash;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.provision.schedule.ScheduleStatus;
 import dev.quorate.provision.schedule.SnapshotSchedule;
@@ -46,6 +47,7 @@ record ScheduleCommands(ClusterChoice choice, Supplier<OperationRunner> operatio
                                 """)
                         .flags(ScheduleLine.flags())
                         .flags(MEMBERS)
+                        .flags(PlanHash.APPROVE)
                         .runs(this::install),
                 command("snapshot schedule status", "Shows the age and the last result of scheduled snapshots")
                         .details("""
@@ -62,6 +64,7 @@ record ScheduleCommands(ClusterChoice choice, Supplier<OperationRunner> operatio
                                   snapshot schedule remove --member etcd2
                                 """)
                         .flags(MEMBERS)
+                        .flags(PlanHash.APPROVE)
                         .runs(line -> change(line, cluster(line), Optional.empty())));
     }
 

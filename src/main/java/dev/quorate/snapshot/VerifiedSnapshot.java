@@ -11,6 +11,7 @@ import java.util.Optional;
 /**
  * An undamaged snapshot, with what an operator must know before it replaces the data of a cluster.
  *
+ * @param sha256 of the database, in hexadecimal
  * @param saved when it was saved
  * @param revision of the newest key
  * @param lastIndex index of the last raft log entry that it contains
@@ -21,6 +22,7 @@ import java.util.Optional;
  */
 public record VerifiedSnapshot(
         Path file,
+        String sha256,
         Instant saved,
         long revision,
         long lastIndex,
@@ -40,11 +42,12 @@ public record VerifiedSnapshot(
      */
     public static VerifiedSnapshot of(Path file) {
         SnapshotFile snapshot = SnapshotFile.existing(file.toString());
-        snapshot.checkedDigest();
+        String sha256 = snapshot.checkedDigest();
         SnapshotContents contents = SnapshotContents.of(snapshot);
         Instant saved = SnapshotFaults.reading(file, () -> KeptSnapshot.of(file).saved());
         return new VerifiedSnapshot(
                 file,
+                sha256,
                 saved,
                 contents.status().revision(),
                 contents.cluster().consistentIndex(),

@@ -5,6 +5,7 @@ import dev.quorate.etcd.EtcdSettings.Timeouts;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.failure.Refusal;
 import dev.quorate.health.ClusterState;
+import dev.quorate.plan.Change;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
@@ -54,7 +55,7 @@ final class CompactHistory implements Step {
                 keep == 1
                         ? "old values take space"
                         : "values older than the newest %d revisions take space".formatted(keep),
-                List.of("compaction %d --physical".formatted(revision)));
+                List.of(Change.varying("compaction %d --physical".formatted(revision), "keep " + keep)));
     }
 
     private long revision(ClusterState state) {

@@ -7,6 +7,7 @@ import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueType;
 import dev.quorate.operation.ApiOperationRunner;
+import dev.quorate.operation.PlanHash;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -57,6 +58,7 @@ final class DefragCommands implements CommandGroup {
                           defrag --when 'fragmented > 40% || free > 200MiB'
                         """)
                 .flags(CLUSTER, ROLLING, WHEN, PolicyFlags.ALLOW_OUTAGE, PolicyFlags.FORCE)
+                .flags(PlanHash.APPROVE)
                 .runs(this::defragment));
     }
 
@@ -66,6 +68,7 @@ final class DefragCommands implements CommandGroup {
             operations.get().run(line, new DefragmentCluster(policies.policy(line, survey.state(), rule)));
             return;
         }
+        PlanHash.requireNone(line, ROLLING);
         if (line.dryRun()) {
             defrag.preview(line.get(CLUSTER)).forEach(line::note);
             return;

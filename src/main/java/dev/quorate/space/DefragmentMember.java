@@ -14,6 +14,7 @@ import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberState;
 import dev.quorate.health.Role;
+import dev.quorate.plan.Change;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
@@ -97,10 +98,10 @@ final class DefragmentMember implements Step {
         if (obstacle.isPresent()) {
             return obstacle.get();
         }
-        List<String> changes = changes(state, self.get());
+        List<Change> changes = changes(state, self.get());
         return compacted.getAsBoolean()
                 ? StepState.needed(space.get().text() + "; takes " + about(space.get()) + disk(disk), changes)
-                : StepState.unknownUntil(CompactHistory.TITLE, changes);
+                : new StepState.UnknownUntil(CompactHistory.TITLE, "", changes);
     }
 
     private static String about(MemberSpace space) {
@@ -144,16 +145,15 @@ final class DefragmentMember implements Step {
         return Optional.empty();
     }
 
-    private List<String> changes(ClusterState state, MemberState self) {
-        List<String> changes = new ArrayList<>();
+    private List<Change> changes(ClusterState state, MemberState self) {
+        List<Change> changes = new ArrayList<>();
         if (leads(self)) {
-            MoveLeader.successor(state, self.member().name())
-                    .ifPresent(next -> changes.add("move-leader " + next.name()));
+            MoveLeader.change(state, self.member().name()).ifPresent(changes::add);
         }
         if (state.votes().voters() == 1) {
-            changes.add("warning: the cluster has one member and answers nothing meanwhile");
+            changes.add(Change.of("warning: the cluster has one member and answers nothing meanwhile"));
         }
-        advisories(self).forEach(advisory -> changes.add("warning: " + advisory.text()));
+        advisories(self).forEach(advisory -> changes.add(Change.of("warning: " + advisory.text())));
         return changes;
     }
 

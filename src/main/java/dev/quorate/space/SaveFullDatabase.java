@@ -6,6 +6,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.files.PrivateFiles;
 import dev.quorate.health.ClusterState;
 import dev.quorate.operation.SnapshotTaker;
+import dev.quorate.plan.Change;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
@@ -53,7 +54,7 @@ final class SaveFullDatabase implements Step {
         }
         return StepState.needed(
                 "what is compacted next cannot be had back",
-                List.of("%s into %s".formatted(MemberSpace.sizeText(size), file)));
+                List.of(Change.varying(MemberSpace.sizeText(size) + " into " + file, file.toString())));
     }
 
     private static long size(ClusterState state) {

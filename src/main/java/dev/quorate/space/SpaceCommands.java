@@ -8,6 +8,7 @@ import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
+import dev.quorate.operation.PlanHash;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +63,7 @@ final class SpaceCommands implements CommandGroup {
                                   space recover --keep 1000
                                 """)
                         .flags(SNAPSHOT, NO_SNAPSHOT, KEEP, PolicyFlags.ALLOW_OUTAGE, PolicyFlags.FORCE)
+                        .flags(PlanHash.APPROVE)
                         .runs(recovery::run));
     }
 

@@ -65,7 +65,7 @@ class CertificateInstallationIT {
         PkiStore store = store();
         new StoreRenewals(store).renew(store.authority(PkiStore.NO_PASSPHRASE), store.certificates(), false);
 
-        run(new InstallCertificates(RestartRules.USUAL));
+        run(new InstallCertificates(RestartRules.USUAL, Optional.empty()));
 
         assertThat(processes()).isEqualTo(before);
         assertThat(cluster.up().changes()).isZero();
@@ -121,7 +121,7 @@ class CertificateInstallationIT {
                 new ClusterCertificates(other.spec()).plan().requests());
 
         for (ClusterOperation operation : List.of(
-                new InstallCertificates(RestartRules.USUAL),
+                new InstallCertificates(RestartRules.USUAL, Optional.empty()),
                 rotate(Phase.TRUST_BOTH),
                 new ClusterUp(PlanOptions.NONE))) {
             assertThatThrownBy(() -> cluster.operations().change(other, operation, PlanListener.NONE))

@@ -51,7 +51,7 @@ final class PkiConsole {
                 new Stores(sessions, new QuorateHome(home), clock),
                 new KnownMembers(sessions, new Connections(sessions, clients)),
                 new Passphrases(Map.of("CA_PASSPHRASE", "correct horse"), new AuthorityKeyring(clock)),
-                line -> line.note("installed"));
+                (line, _) -> line.note("installed"));
     }
 
     private static EtcdClient unreachable(EtcdSettings settings) {

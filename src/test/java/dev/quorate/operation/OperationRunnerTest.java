@@ -23,6 +23,7 @@ import dev.quorate.testing.Auditors;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.Lines;
+import dev.quorate.testing.PlanHashes;
 import dev.quorate.time.Sleeper;
 import dev.quorate.time.WorkingClock;
 import java.nio.file.Path;
@@ -280,10 +281,28 @@ class OperationRunnerTest {
         assertThat(hashOf(new RaiseFlag(true))).isNotEqualTo(before);
     }
 
+    @Test
+    void aCommandThatAsksAboutAPlanMustTakeApprove() {
+        CommandSpec command = CommandSpec.named("flag", "Raises flags").runs(_ -> {});
+        FakeInvocation line = new FakeInvocation(Lines.bind(List.of(command), List.of("flag")), OutputFormat.SIMPLE);
+
+        assertThatThrownBy(() -> runner().run(line.asDryRun(), cluster, new RaiseFlag(true)))
+                .hasMessage("flag must declare PlanHash.APPROVE");
+    }
+
+    @Test
+    void aPlanThatIsOnlyShownHasTheHashOfTheDryRun() throws Exception {
+        FakeInvocation line = line();
+
+        runner().show(line, cluster, new RaiseFlag(true), true);
+
+        assertThat(PlanHashes.in(line.written())).isEqualTo(hashOf(new RaiseFlag(true)));
+    }
+
     private String hashOf(ClusterOperation operation) throws Exception {
         FakeInvocation dryRun = line().asDryRun();
         runner().run(dryRun, cluster, operation);
-        return dryRun.written().replaceFirst("(?s).*--approve (\\w+).*", "$1");
+        return PlanHashes.in(dryRun.written());
     }
 
     private void raiseFlagOn(String host) {

@@ -116,6 +116,7 @@ final class RecoveryCommands implements CommandGroup {
                 .effect(Effect.DISRUPTS)
                 .arguments(ClusterChoice.NAME)
                 .flags(NewPasswordFlags.FILE, NewPasswordFlags.ENVIRONMENT)
+                .flags(PlanHash.APPROVE)
                 .runs(this::setPassword);
     }
 

@@ -91,4 +91,9 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
         recovery.noteLeftOut(line, cluster);
         RecoveryRecord.delete(journal(cluster.home(), survivor));
     }
+
+    @Override
+    public boolean isAgreed() {
+        return !asks;
+    }
 }

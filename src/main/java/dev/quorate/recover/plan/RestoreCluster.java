@@ -65,4 +65,9 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
     public void done(Invocation line, KnownCluster known, PlanReport report) {
         recovery.end(line, known, snapshot);
     }
+
+    @Override
+    public String inputs() {
+        return snapshot.sha256();
+    }
 }

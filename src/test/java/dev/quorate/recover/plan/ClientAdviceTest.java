@@ -30,6 +30,7 @@ class ClientAdviceTest {
     private static List<String> advice(boolean authentication, String... prefixes) {
         return new ClientAdvice(new VerifiedSnapshot(
                         Path.of("a.db"),
+                        "0".repeat(64),
                         Instant.EPOCH,
                         7,
                         9,

@@ -30,7 +30,7 @@ class RestoreClusterTest {
 
     private static final Path FILE = Path.of("/backup/a.db");
     private static final VerifiedSnapshot SNAPSHOT = new VerifiedSnapshot(
-            FILE, Instant.EPOCH, 7, 9, 4096, Optional.of(new EtcdVersion(3, 6, 0)), false, List.of());
+            FILE, "0".repeat(64), Instant.EPOCH, 7, 9, 4096, Optional.of(new EtcdVersion(3, 6, 0)), false, List.of());
 
     @TempDir
     private Path home;

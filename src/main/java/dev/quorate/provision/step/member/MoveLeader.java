@@ -5,6 +5,7 @@ import dev.quorate.etcd.EndpointStatus;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberState;
+import dev.quorate.plan.Change;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
@@ -31,8 +32,8 @@ public record MoveLeader(String member, RunningCluster cluster) implements Step 
         if (endpoint(state).isEmpty()) {
             return StepState.done("it does not lead");
         }
-        return successor(state, member)
-                .map(next -> StepState.needed("it leads", List.of("move-leader " + next.name())))
+        return change(state, member)
+                .map(move -> StepState.needed("it leads", List.of(move)))
                 .orElseGet(() -> StepState.done("no other member can lead"));
     }
 
@@ -88,5 +89,10 @@ public record MoveLeader(String member, RunningCluster cluster) implements Step 
 
     private static boolean isCalled(MemberState state, String member) {
         return state.member().name().equals(member);
+    }
+
+    /** The handover by {@code member} as a plan shows it; empty if no other member can lead. */
+    public static Optional<Change> change(ClusterState state, String member) {
+        return successor(state, member).map(next -> Change.varying("move-leader " + next.name(), "move-leader"));
     }
 }

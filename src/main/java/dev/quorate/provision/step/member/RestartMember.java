@@ -124,14 +124,15 @@ public final class RestartMember extends InformedStep<StepState> {
                     node.name() + " runs, but is not a member of " + cluster.name(),
                     "compare member list with the cluster file");
         }
-        List<String> changes = new ArrayList<>();
+        List<Change> changes = new ArrayList<>();
         if (self.get().role() == Role.LEADER) {
-            MoveLeader.successor(state, self.get().name()).ifPresent(next -> changes.add("move-leader " + next.name()));
+            MoveLeader.change(state, self.get().name()).ifPresent(changes::add);
         }
-        changes.add("restart " + node.service());
+        changes.add(Change.of("restart " + node.service()));
         if (rules.soak().isPositive()) {
-            changes.add("its clients must use other members for some seconds");
-            changes.add("wait until it has caught up, and %s more".formatted(GoDuration.brief(rules.soak())));
+            changes.add(Change.of("its clients must use other members for some seconds"));
+            changes.add(
+                    Change.of("wait until it has caught up, and %s more".formatted(GoDuration.brief(rules.soak()))));
         }
         if (!self.get().votes() || !self.get().healthy()) {
             return StepState.needed(why, changes);
