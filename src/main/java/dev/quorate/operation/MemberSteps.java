@@ -76,9 +76,7 @@ public record MemberSteps(
                 .filter(directory -> directory.path().equals(node.dataDirectory()))
                 .toList();
         List<RestartCause> causes = new ArrayList<>(restartCauses());
-        causes.add(() -> node.host().services().status(node.service()).alive()
-                ? StepState.done()
-                : StepState.needed("it is stopped"));
+        causes.add(() -> node.status().alive() ? StepState.done() : StepState.needed("it is stopped"));
         return new SwitchMember(
                 SwitchMember.MOVE,
                 node.name(),

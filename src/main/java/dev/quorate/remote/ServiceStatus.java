@@ -7,8 +7,9 @@ import java.util.Optional;
  * The status of a service.
  *
  * @param process its process; empty if there is none
+ * @param startPending whether it has no process but may get one at any moment, as when systemd waits to restart it
  */
-public record ServiceStatus(State state, Optional<Running> process) {
+public record ServiceStatus(State state, Optional<Running> process, boolean startPending) {
 
     /** What a service is doing. */
     public enum State {
@@ -25,23 +26,28 @@ public record ServiceStatus(State state, Optional<Running> process) {
     public record Running(long pid, Instant since) {}
 
     public static ServiceStatus running(Running process) {
-        return new ServiceStatus(State.RUNNING, Optional.of(process));
+        return new ServiceStatus(State.RUNNING, Optional.of(process), false);
     }
 
     public static ServiceStatus paused(Running process) {
-        return new ServiceStatus(State.PAUSED, Optional.of(process));
+        return new ServiceStatus(State.PAUSED, Optional.of(process), false);
     }
 
     public static ServiceStatus stopped() {
-        return new ServiceStatus(State.STOPPED, Optional.empty());
+        return new ServiceStatus(State.STOPPED, Optional.empty(), false);
     }
 
     public static ServiceStatus dead() {
-        return new ServiceStatus(State.DEAD, Optional.empty());
+        return new ServiceStatus(State.DEAD, Optional.empty(), false);
     }
 
     /** Whether there is a process, paused or not. */
     public boolean alive() {
         return process.isPresent();
+    }
+
+    /** Whether there is no process and none will start by itself. Only then may the service's data be moved. */
+    public boolean inactive() {
+        return !alive() && !startPending;
     }
 }

@@ -12,12 +12,12 @@ public interface Services {
     ServiceStatus status(String service) throws InterruptedException;
 
     /**
-     * Starts the service and returns as soon as its process runs, without waiting until it serves requests. Does nothing if
-     * it already runs.
+     * Starts the service and returns as soon as its process runs, without waiting until it serves requests. It may have
+     * died again by then: see {@link #status}. Does nothing if it already runs.
      */
     void start(String service) throws InterruptedException;
 
-    /** Asks the service to end, then kills it if it does not. Returns when it has ended. Does nothing if it does not run. */
+    /** Asks the service to end, then kills it if it does not. Returns when it has ended. Cancels a pending start. */
     void stop(String service) throws InterruptedException;
 
     /**

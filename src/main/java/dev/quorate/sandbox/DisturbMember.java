@@ -36,7 +36,7 @@ record DisturbMember(Node node, Disturbance disturbance) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        ServiceStatus status = node.host().services().status(node.service());
+        ServiceStatus status = node.status();
         return switch (disturbance) {
             case KILL -> status.alive() ? StepState.needed("is alive") : StepState.done("not running");
             case PAUSE -> of(status.state(), State.PAUSED);

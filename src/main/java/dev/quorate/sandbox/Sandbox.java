@@ -148,7 +148,7 @@ public final class Sandbox {
         MemberUrls urls = new MemberUrls(layout.spec());
         return new MemberStatus(
                 node.name(),
-                node.host().services().status(node.service()),
+                node.status(),
                 urls.advertiseClients(layout.member()),
                 urls.advertisePeers(layout.member()),
                 TreeSize.of(node.host().files(), node.dataDirectory()));

@@ -22,6 +22,7 @@ import dev.quorate.pki.store.PkiStore;
 import dev.quorate.pki.store.StoreRenewals;
 import dev.quorate.plan.PlanListener;
 import dev.quorate.plan.PlanReport;
+import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.provision.step.member.RestartRules;
 import dev.quorate.remote.ssh.SshQuestions;
@@ -102,6 +103,28 @@ class ReplaceMemberE2E {
 
     @Test
     @Order(3)
+    void aMemberThatSystemdIsAboutToRestartIsStoppedBeforeItsDataIsMoved() throws Exception {
+        makeLeader("etcd1");
+        hosts.run("etcd2", "sh", "-ec", """
+            sed -i 's/^RestartSec=.*/RestartSec=600/' /etc/systemd/system/etcd.service
+            systemctl daemon-reload
+            systemctl kill --signal=KILL etcd
+            until systemctl show -p SubState etcd | grep -q auto-restart; do sleep 0.1; done
+            """);
+        NodeSpec member = cluster().member("etcd2");
+        var replacement = new ReplaceMember("member replace", member, member, OPTIONS, LocalCluster::save);
+
+        PlanReport done = build().change(cluster(), replacement, PlanListener.NONE);
+
+        assertThat(done.outcomes())
+                .filteredOn(outcome -> outcome.before() instanceof StepState.Needed)
+                .extracting(outcome -> outcome.step().title())
+                .containsSubsequence("stop member", "move data directory aside", "start member", "promote member");
+        assertSettled();
+    }
+
+    @Test
+    @Order(4)
     void aMemberWhoseHostIsGoneIsTakenOut() throws Exception {
         makeLeader("etcd3");
         hosts.powerOff("etcd3");
@@ -116,7 +139,7 @@ class ReplaceMemberE2E {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void aMemberMovesToAnotherHostWhereDataOfAFormerOneLies() throws Exception {
         hosts.powerOn("etcd3");
 
@@ -132,7 +155,7 @@ class ReplaceMemberE2E {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void aRenamedMemberKeepsItsIdAndIsNeverTakenForAFormerOne() throws Exception {
         makeLeader("etcd1");
         List<Long> ids = members().stream().map(Member::id).toList();

@@ -87,7 +87,13 @@ public final class FakeHost implements Host {
     public FakeHost withService(String service, ServiceStatus.State state) {
         boolean alive = state == ServiceStatus.State.RUNNING || state == ServiceStatus.State.PAUSED;
         Optional<Running> process = alive ? Optional.of(new Running(42, Instant.EPOCH)) : Optional.empty();
-        statuses.put(service, new ServiceStatus(state, process));
+        statuses.put(service, new ServiceStatus(state, process, false));
+        return this;
+    }
+
+    /** A service that has died and that systemd will start again. */
+    public FakeHost withPendingRestart(String service) {
+        statuses.put(service, new ServiceStatus(ServiceStatus.State.DEAD, Optional.empty(), true));
         return this;
     }
 

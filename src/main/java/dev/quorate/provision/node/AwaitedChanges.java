@@ -47,6 +47,6 @@ public record AwaitedChanges(Node node, List<Awaited> steps) implements RestartC
     }
 
     private boolean alive() throws InterruptedException {
-        return node.host().services().status(node.service()).alive();
+        return node.status().alive();
     }
 }

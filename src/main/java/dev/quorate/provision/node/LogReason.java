@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 public final class LogReason {
 
     private static final Pattern GRAVE = Pattern.compile("\"level\":\"(fatal|panic)\"| [CF] \\| |^panic: ");
-    /** etcd logs a configuration that it refuses only as a warning, and systemd writes the last line. */
-    private static final Pattern ERROR = Pattern.compile("\"error\":\"");
+    /** A configuration that etcd refuses is only a warning; systemd names the step at which it could not run the program. */
+    private static final Pattern ERROR = Pattern.compile("\"error\":\"|: Failed at step ");
 
     private static final Pattern FIELD = Pattern.compile("\"(msg|error)\":\"((?:[^\"\\\\]|\\\\.)*)\"");
 

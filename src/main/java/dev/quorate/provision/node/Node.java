@@ -11,6 +11,7 @@ import dev.quorate.provision.binary.InstalledEtcd;
 import dev.quorate.remote.FileAccess;
 import dev.quorate.remote.FileAccess.Owner;
 import dev.quorate.remote.Host;
+import dev.quorate.remote.ServiceStatus;
 import dev.quorate.remote.ServiceStatus.State;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,7 +88,12 @@ public record Node(
 
     /** The state of its service. */
     public State state() throws InterruptedException {
-        return host.services().status(service).state();
+        return status().state();
+    }
+
+    /** The state and the process of its service. */
+    public ServiceStatus status() throws InterruptedException {
+        return host.services().status(service);
     }
 
     /** Whether its service is a unit of systemd, not a process of this machine. */

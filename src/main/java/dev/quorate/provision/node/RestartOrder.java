@@ -26,7 +26,7 @@ public final class RestartOrder implements RestartCause {
 
     @Override
     public StepState look() throws InterruptedException {
-        ServiceStatus status = node.host().services().status(node.service());
+        ServiceStatus status = node.status();
         Optional<Long> process = status.process().map(Running::pid);
         Seen before = first.orElseGet(() -> new Seen(process));
         first = Optional.of(before);

@@ -33,9 +33,9 @@ final class ReplaceData implements Step {
             case REPLACED -> StepState.done("has its new data");
             case NOTHING -> StepState.unknownUntil(RestoreData.TITLE, data.changes());
             case RESTORED ->
-                data.node().host().services().status(data.node().service()).alive()
-                        ? StepState.unknownUntil("stop member", data.changes())
-                        : StepState.needed("the new data is ready", data.changes());
+                data.node().status().inactive()
+                        ? StepState.needed("the new data is ready", data.changes())
+                        : StepState.unknownUntil("stop member", data.changes());
         };
     }
 

@@ -5,6 +5,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.remote.CommandResult;
 import dev.quorate.remote.ServiceStatus;
 import dev.quorate.remote.ServiceStatus.Running;
+import dev.quorate.remote.ServiceStatus.State;
 import dev.quorate.remote.Services;
 import dev.quorate.remote.ShellCommand;
 import dev.quorate.remote.ShellScript;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -22,13 +24,13 @@ import java.util.stream.Collectors;
  */
 final class SystemdServices implements Services {
 
-    private static final Duration LONGEST_STOP = Duration.ofMinutes(3);
+    private static final Duration LONGEST_JOB = Duration.ofMinutes(3);
 
     private static final ShellScript LOOK = ShellScript.file("show-service", "ask systemd for a unit");
 
     private static final ShellScript START = ShellScript.file("start-service", "start a unit");
 
-    private static final ShellScript RESTART = ShellScript.file("restart-service", "restart a unit");
+    private static final ShellScript RESTART = new ShellScript("restart a unit", START.text());
 
     private static final ShellScript CHANGED =
             ShellScript.file("changed-since-start", "compare the process with its files");
@@ -60,20 +62,23 @@ final class SystemdServices implements Services {
                     ? ServiceStatus.paused(process)
                     : ServiceStatus.running(process);
         }
-        boolean ended = facts.getOrDefault("ActiveState", "").equals("failed")
-                || facts.getOrDefault("SubState", "").equals("auto-restart");
-        return ended ? ServiceStatus.dead() : ServiceStatus.stopped();
+        String active = facts.getOrDefault("ActiveState", "inactive");
+        boolean ended =
+                active.equals("failed") || facts.getOrDefault("SubState", "").contains("auto-restart");
+        boolean queued = facts.getOrDefault("Job", "").matches("[1-9].*");
+        boolean pending = queued || !(active.equals("inactive") || active.equals("failed"));
+        return new ServiceStatus(ended ? State.DEAD : State.STOPPED, Optional.empty(), pending);
     }
 
     @Override
     public void start(String service) throws InterruptedException {
-        succeeded("start", service, host.run(START.changes(service)));
+        succeeded("start", service, host.run(START.changes("start", service).within(LONGEST_JOB)));
     }
 
     @Override
     public void stop(String service) throws InterruptedException {
         ShellCommand stop =
-                ShellCommand.changes("systemctl", "stop", "--", service).within(LONGEST_STOP);
+                ShellCommand.changes("systemctl", "stop", "--", service).within(LONGEST_JOB);
         CommandResult result = host.run(stop);
         if (!result.errorText().contains("not loaded")) {
             succeeded("stop", service, result);
@@ -82,7 +87,7 @@ final class SystemdServices implements Services {
 
     @Override
     public void restart(String service) throws InterruptedException {
-        ShellCommand restart = RESTART.changes(service).within(LONGEST_STOP);
+        ShellCommand restart = RESTART.changes("restart", service).within(LONGEST_JOB);
         succeeded("restart", service, host.run(restart));
     }
 

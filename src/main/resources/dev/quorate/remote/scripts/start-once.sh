@@ -6,4 +6,5 @@ trap 'exit 1' HUP INT TERM PIPE
 mkdir -p -- "${2%/*}"
 cat >"$2"
 systemctl daemon-reload
+systemctl reset-failed -- "$1" 2>/dev/null || true # too many failed starts would forbid this one
 systemctl start -- "$1"

@@ -1,13 +1,36 @@
 #!/bin/sh
-# Queues the start and waits until there is a process, or the start has failed.
-systemctl start --no-block -- "$1" || exit
-for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30; do
-    case $(systemctl show -p ActiveState --value -- "$1") in
-    active) exit 0 ;;
-    failed) break ;;
-    esac
-    [ "$(systemctl show -p MainPID --value -- "$1")" = 0 ] || exit 0
+# Queues the start or restart ($1) of a unit ($2), and waits until there is a new process or the unit has failed.
+verb=$1 unit=$2
+look() {
+    shown=$(systemctl show -p ActiveState,SubState,MainPID,Job -- "$unit") || exit
+    job=
+    for fact in $shown; do
+        case $fact in
+        ActiveState=*) active=${fact#*=} ;;
+        SubState=*) sub=${fact#*=} ;;
+        MainPID=*) pid=${fact#*=} ;;
+        Job=[1-9]*) job=${fact#*=} ;;
+        esac
+    done
+}
+look
+old=$pid
+[ "$verb" = restart ] || [ "$pid" = 0 ] || [ "$active" = deactivating ] || exit 0
+case $sub in
+failed | *auto-restart*)
+    # A plain start is refused after StartLimitBurst= failures, and before systemd 254 waits for the end of RestartSec=.
+    systemctl reset-failed -- "$unit"
+    verb=restart
+    ;;
+esac
+systemctl "$verb" --no-block -- "$unit" || exit
+while :; do
+    look
+    [ "$pid" = 0 ] || [ "$pid" = "$old" ] || exit 0
+    [ -n "$job" ] || break
     sleep 0.1
 done
-systemctl status --no-pager --lines=5 --full -- "$1" >&2
+# An inactive unit was skipped, for a condition or a dependency: there is nothing in the program's log.
+[ "$active" = inactive ] || exit 0
+systemctl status --no-pager --lines=5 --full -- "$unit" >&2
 exit 1

@@ -9,6 +9,7 @@ import dev.quorate.remote.FileFacts;
 import dev.quorate.remote.Host;
 import dev.quorate.remote.HostFiles;
 import dev.quorate.remote.ServiceStatus;
+import dev.quorate.remote.Services;
 import dev.quorate.remote.ShellCommand;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.charset.StandardCharsets;
@@ -129,9 +130,8 @@ class SystemdHostIT {
     }
 
     @Test
-    void startingWaitsForNoQuorumButTellsOfAUnitThatFails() throws Exception {
+    void startingWaitsForNoQuorumAndFailsWithoutAUnit() throws Exception {
         unit("waiter", "[Service]\nType=notify\nTimeoutStartSec=60\nExecStart=/bin/sleep 4714\n");
-        unit("failer", "[Service]\nType=notify\nExecStart=/bin/sh -c 'echo no such luck; exit 3'\n");
         host.run(ShellCommand.changes("systemctl", "daemon-reload")).orThrow();
 
         host.services().start("waiter");
@@ -144,9 +144,85 @@ class SystemdHostIT {
     }
 
     @Test
+    void aUnitThatWaitsForItsRestartIsStartedAtOnce() throws Exception {
+        Services services = crashed("crasher", "Restart=always\nRestartSec=600\n", "auto-restart");
+
+        services.start("crasher");
+
+        assertThat(services.status("crasher").alive()).isTrue();
+        services.stop("crasher");
+    }
+
+    @Test
+    void aUnitThatWaitsForItsRestartIsInactiveOnlyAfterItIsStopped() throws Exception {
+        Services services = crashed("pending", "Restart=always\nRestartSec=600\n", "auto-restart");
+
+        assertThat(services.status("pending").inactive()).isFalse();
+        services.kill("pending");
+        services.stop("pending");
+        assertThat(services.status("pending").inactive()).isTrue();
+    }
+
+    @Test
+    void aUnitThatFailedTooOftenIsStarted() throws Exception {
+        Services services =
+                crashed("limited", "Restart=always\n[Unit]\nStartLimitBurst=1\nStartLimitIntervalSec=600\n", "failed");
+
+        services.start("limited");
+
+        assertThat(services.status("limited").alive()).isTrue();
+        services.stop("limited");
+    }
+
+    @Test
+    void startingWaitsForWhatRunsBeforeTheProgram() throws Exception {
+        Services services = sleeper("prepared", "ExecStartPre=/bin/sleep 6\n");
+
+        services.start("prepared");
+
+        assertThat(services.status("prepared").alive()).isTrue();
+        services.stop("prepared");
+    }
+
+    @Test
+    void restartingEndsIfTheUnitFailsAgainAndAgain() throws Exception {
+        Services services = sleeper("looper", "ExecStartPre=/bin/false\nRestart=always\nRestartSec=600\n");
+
+        services.restart("looper");
+
+        assertThat(services.status("looper").state()).isEqualTo(ServiceStatus.State.DEAD);
+        services.stop("looper");
+    }
+
+    @Test
+    void aUnitThatSystemdSkipsIsNotTakenForStarted() throws Exception {
+        Services services = sleeper("skipped", "[Unit]\nConditionPathExists=/missing\n");
+
+        assertThatThrownBy(() -> services.restart("skipped"))
+                .hasMessageContainingAll("cannot restart skipped on etcd1", "ConditionPathExists=/missing");
+    }
+
+    @Test
     void factsAreThoseOfTheHost() throws Exception {
         assertThat(host.facts().system()).isEqualTo("debian 12");
         assertThat(host.facts().user()).isEqualTo("root");
+    }
+
+    /** Installs a unit that only sleeps, with more {@code settings}. */
+    private Services sleeper(String name, String settings) throws InterruptedException {
+        unit(name, "[Service]\nExecStart=/bin/sleep 4715\n" + settings);
+        hosts.run("etcd1", "systemctl", "daemon-reload");
+        return host.services();
+    }
+
+    /** Starts and kills a unit, and waits until systemd has it in {@code subState}. */
+    private Services crashed(String name, String settings, String subState) throws InterruptedException {
+        Services services = sleeper(name, settings);
+        services.start(name);
+        services.kill(name);
+        String wait = "until systemctl show -p SubState %s | grep -q %s; do sleep 0.1; done".formatted(name, subState);
+        hosts.run("etcd1", "sh", "-c", wait);
+        return services;
     }
 
     private void unit(String name, String text) throws InterruptedException {

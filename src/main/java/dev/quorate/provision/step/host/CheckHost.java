@@ -52,7 +52,7 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
         if (!verdict.clean()) {
             return verdict.state("");
         }
-        boolean running = node.host().services().status(node.service()).alive();
+        boolean running = node.status().alive();
         judgeOwner(verdict, running);
         judgeLeftovers(verdict);
         judgeData(verdict);

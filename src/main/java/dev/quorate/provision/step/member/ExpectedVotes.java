@@ -26,7 +26,7 @@ public record ExpectedVotes(List<Node> starting, List<JoiningMember> joining) {
     /** The first step that has not added its vote yet. */
     Optional<String> next(ClusterState state) throws InterruptedException {
         for (Node node : starting) {
-            if (!node.host().services().status(node.service()).alive()) {
+            if (!node.status().alive()) {
                 return Optional.of(StartMember.TITLE + " on " + node.name());
             }
         }

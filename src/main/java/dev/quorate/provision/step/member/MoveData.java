@@ -93,7 +93,7 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
 
     @Override
     public void apply() throws InterruptedException {
-        if (former.host().services().status(former.service()).alive()) {
+        if (former.status().alive()) {
             prepareStop();
         }
         // also if it has ended: systemd may be about to start it again, while its data is moved

@@ -34,7 +34,7 @@ public record ParkDataDirectory(Node node, String mark) implements Step {
         List<String> changes = filled.stream()
                 .flatMap(directory -> new Parking(node, mark).changes(directory).stream())
                 .toList();
-        if (node.host().services().status(node.service()).alive()) {
+        if (!node.status().inactive()) {
             return StepState.unknownUntil("stop member", changes);
         }
         return StepState.needed("has data", changes);

@@ -83,8 +83,7 @@ public final class PromoteMember implements Step {
     }
 
     private boolean alive() throws InterruptedException {
-        Node node = newcomer.node();
-        return node.host().services().status(node.service()).alive();
+        return newcomer.node().status().alive();
     }
 
     @Override

@@ -27,7 +27,7 @@ public record PurgeData(Node node) implements Step {
         if (changes.isEmpty()) {
             return StepState.done("no data");
         }
-        if (node.host().services().status(node.service()).alive()) {
+        if (!node.status().inactive()) {
             return StepState.unknownUntil("stop member", changes);
         }
         return StepState.needed("has data", changes);

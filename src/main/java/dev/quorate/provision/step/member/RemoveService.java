@@ -25,7 +25,7 @@ public record RemoveService(Host host, ServiceSpec service) implements Step {
         if (host.files().stat(service.file()).isEmpty()) {
             return StepState.done("no " + service.file());
         }
-        if (host.services().status(service.unit()).alive()) {
+        if (!host.services().status(service.unit()).inactive()) {
             return StepState.unknownUntil("stop member", removal());
         }
         return StepState.needed(service.file() + " is there", removal());

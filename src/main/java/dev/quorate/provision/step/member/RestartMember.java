@@ -98,7 +98,7 @@ public final class RestartMember extends InformedStep<StepState> {
     }
 
     private boolean alive() throws InterruptedException {
-        return node.host().services().status(node.service()).alive();
+        return node.status().alive();
     }
 
     /** All reasons for a restart as one; unknown if one of them is unknown. */

@@ -1,7 +1,10 @@
 package dev.quorate.provision.step.member;
 
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.plan.InformedStep;
 import dev.quorate.plan.StepState;
+import dev.quorate.provision.node.LogReason;
 import dev.quorate.provision.node.Node;
 import dev.quorate.remote.ServiceStatus.State;
 import dev.quorate.remote.Services;
@@ -15,6 +18,7 @@ public final class StartMember extends InformedStep<State> {
     static final String TITLE = "start member";
 
     private final Node node;
+    private boolean started;
 
     public StartMember(Node node) {
         this.node = node;
@@ -43,6 +47,9 @@ public final class StartMember extends InformedStep<State> {
 
     @Override
     protected StepState judge(State state) throws InterruptedException {
+        if (started && state == State.DEAD) {
+            throw OperatorException.of(ExitCode.ERROR, node.name() + " has ended: " + LogReason.of(node));
+        }
         return switch (state) {
             case RUNNING -> StepState.done("running");
             case PAUSED -> StepState.needed("is paused");
@@ -72,5 +79,6 @@ public final class StartMember extends InformedStep<State> {
             return;
         }
         services.start(node.service());
+        started = true;
     }
 }

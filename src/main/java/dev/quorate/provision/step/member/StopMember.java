@@ -3,7 +3,7 @@ package dev.quorate.provision.step.member;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.Node;
-import dev.quorate.remote.ServiceStatus.State;
+import dev.quorate.remote.ServiceStatus;
 
 /** Stops a member. If it is the leader, etcd itself moves the leadership to another member before it ends. */
 public record StopMember(Node node) implements Step {
@@ -20,11 +20,14 @@ public record StopMember(Node node) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        State state = node.state();
-        return switch (state) {
+        ServiceStatus status = node.status();
+        return switch (status.state()) {
             case RUNNING -> StepState.needed("is running");
             case PAUSED -> StepState.needed("is paused");
-            case STOPPED, DEAD -> StepState.done("not running");
+            case STOPPED, DEAD ->
+                status.startPending()
+                        ? StepState.needed("systemd is about to start it")
+                        : StepState.done("not running");
         };
     }
 

@@ -18,6 +18,7 @@ import dev.quorate.provision.node.NodeFile;
 import dev.quorate.provision.node.OtherForms;
 import dev.quorate.provision.step.certificate.DistributeCertificates;
 import dev.quorate.provision.step.member.ParkDataDirectory;
+import dev.quorate.provision.step.member.PurgeData;
 import dev.quorate.provision.step.member.StartMember;
 import dev.quorate.provision.step.member.StopMember;
 import dev.quorate.provision.step.member.WriteNodeConfig;
@@ -278,6 +279,28 @@ class StepsTest {
         assertThat(step.inspect()).isEqualTo(StepState.needed("is paused"));
         step.apply();
         assertThat(step.inspect()).isEqualTo(StepState.done("not running"));
+    }
+
+    @Test
+    void dataIsLeftAloneUntilAPendingRestartIsCancelled() throws Exception {
+        host.withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY)
+                .withDirectory(DATA, FileAccess.PRIVATE_DIRECTORY)
+                .withPendingRestart("etcd");
+
+        assertThat(new StopMember(node()).inspect()).isEqualTo(StepState.needed("systemd is about to start it"));
+        assertThat(new ParkDataDirectory(node(), "now").inspect()).isInstanceOf(StepState.UnknownUntil.class);
+        assertThat(new PurgeData(node()).inspect()).isInstanceOf(StepState.UnknownUntil.class);
+    }
+
+    @Test
+    void aMemberThatEndsAtOnceIsReportedWithTheReasonFromItsLog() throws Exception {
+        String reason = "etcd.service: Failed at step EXEC spawning /usr/bin/etcd: Permission denied";
+        Step step = new StartMember(node());
+
+        step.apply();
+        host.withPendingRestart("etcd").withLog(reason, "Failed to start etcd.service.");
+
+        assertThatThrownBy(step::inspect).hasMessage("etcd1 has ended: " + reason);
     }
 
     @Test
