@@ -5,7 +5,7 @@ import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberHashes;
 import dev.quorate.health.MemberState;
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import java.util.List;
  *
  * @param others the cluster, at the endpoints of the other members
  */
-record CheckMajority(String member, RunningCluster others) implements Step {
+record CheckMajority(String member, RunningCluster others) implements CheckStep {
     /** Each member reads its whole database. */
     private static final Duration TO_HASH = Duration.ofMinutes(2);
 
@@ -61,10 +61,5 @@ record CheckMajority(String member, RunningCluster others) implements Step {
                         "without %s, fewer than %d members report a hash of their data".formatted(member, needed),
                         "run recover " + others.name() + " to see what to repair first")
                 : StepState.done(found.text(voters));
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

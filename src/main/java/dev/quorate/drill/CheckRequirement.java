@@ -1,6 +1,6 @@
 package dev.quorate.drill;
 
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.time.Polling;
 
@@ -9,7 +9,7 @@ import dev.quorate.time.Polling;
  *
  * @param reason what is wrong if it is not {@code met}
  */
-record CheckRequirement(String target, Polling.Condition met, String reason, String remedy) implements Step {
+record CheckRequirement(String target, Polling.Condition met, String reason, String remedy) implements CheckStep {
 
     @Override
     public String title() {
@@ -24,10 +24,5 @@ record CheckRequirement(String target, Polling.Condition met, String reason, Str
     @Override
     public StepState inspect() throws InterruptedException {
         return met.holds() ? StepState.done() : StepState.blocked(reason, remedy);
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

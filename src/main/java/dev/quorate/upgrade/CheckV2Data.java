@@ -2,7 +2,7 @@ package dev.quorate.upgrade;
 
 import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.nodeconfig.Setting;
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.binary.EtcdProgram;
 import dev.quorate.provision.node.Node;
@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param tool etcdutl on the host
  */
-record CheckV2Data(Node node, Path tool) implements Step {
+record CheckV2Data(Node node, Path tool) implements CheckStep {
 
     /** The first version without the v2 API. */
     static final EtcdVersion FIRST_WITHOUT = new EtcdVersion(3, 6, 0);
@@ -76,10 +76,5 @@ record CheckV2Data(Node node, Path tool) implements Step {
                 .flatMap(node.settings()::get)
                 .filter(SKIPPING::equals)
                 .isPresent();
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

@@ -3,7 +3,7 @@ package dev.quorate.upgrade;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.finding.Finding;
 import dev.quorate.finding.Severity;
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Checks that a cluster can change to another version before anything is changed. */
-record CheckVersions(RunningCluster cluster, Rung rung) implements Step {
+record CheckVersions(RunningCluster cluster, Rung rung) implements CheckStep {
 
     @Override
     public String title() {
@@ -45,10 +45,5 @@ record CheckVersions(RunningCluster cluster, Rung rung) implements Step {
 
     private static String joined(List<Finding> findings, Function<Finding, String> part) {
         return findings.stream().map(part).distinct().collect(Collectors.joining("; "));
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

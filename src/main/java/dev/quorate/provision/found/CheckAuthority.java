@@ -2,7 +2,7 @@ package dev.quorate.provision.found;
 
 import dev.quorate.concurrent.ParallelWork;
 import dev.quorate.pki.store.PkiStore;
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.spec.ClusterCertificates;
@@ -19,7 +19,7 @@ import java.util.List;
  * @param tolerated maximum number of members with another CA; installing repairs them
  */
 public record CheckAuthority(String cluster, List<NodeLayout> members, PkiStore store, Clock clock, int tolerated)
-        implements Step {
+        implements CheckStep {
     private static final int HOSTS_AT_ONCE = 16;
 
     public CheckAuthority {
@@ -73,10 +73,5 @@ public record CheckAuthority(String cluster, List<NodeLayout> members, PkiStore 
                 .filter(shown -> ours.anchor(trusted).isEmpty()
                         || shown.anchor(ours.certificates()).isEmpty())
                 .isPresent();
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.provision.found;
 
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.spec.ClusterCertificates;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks that a member can run with the certificates on its host, which this machine cannot issue. Keys are not read. */
-public record CheckCertificates(NodeLayout layout, Clock clock) implements Step {
+public record CheckCertificates(NodeLayout layout, Clock clock) implements CheckStep {
 
     @Override
     public String title() {
@@ -66,10 +66,5 @@ public record CheckCertificates(NodeLayout layout, Clock clock) implements Step 
                 .filter(chain -> layout.spec().tls().peers() == TlsMode.MUTUAL
                         && chain.anchor(trusted.get().certificates()).isEmpty())
                 .map(_ -> peer + " is not signed by " + files.authority());
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

@@ -3,7 +3,7 @@ package dev.quorate.recover.plan;
 import dev.quorate.etcd.Advisories;
 import dev.quorate.etcd.Advisory;
 import dev.quorate.etcd.EtcdVersion;
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.Node;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param nodes the members whose hosts answer
  * @param voters number of members that the cluster had, if the data does not tell
  */
-record CheckInPlace(String cluster, Node member, List<Node> nodes, int voters) implements Step {
+record CheckInPlace(String cluster, Node member, List<Node> nodes, int voters) implements CheckStep {
     /** Older releases did not get the fixes. */
     private static final EtcdVersion OLDEST = new EtcdVersion(3, 5, 0);
 
@@ -66,10 +66,5 @@ record CheckInPlace(String cluster, Node member, List<Node> nodes, int voters) i
         // A member that was forced before knows only itself, but the others may still have their quorum.
         Survivors all = left.voters() == 1 ? new Survivors(left.found(), left.damaged(), voters) : left;
         return all.refusal(cluster).orElseGet(() -> StepState.done(own.get().described(), left.losses()));
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

@@ -8,7 +8,7 @@ import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberState;
 import dev.quorate.health.ProbeResult;
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.RunningCluster;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import java.util.Set;
  * @param names of those members
  * @param quorum number of members that the old cluster needs
  */
-record CheckLeftOut(RunningCluster others, Set<String> names, int quorum) implements Step {
+record CheckLeftOut(RunningCluster others, Set<String> names, int quorum) implements CheckStep {
 
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
@@ -89,10 +89,5 @@ record CheckLeftOut(RunningCluster others, Set<String> names, int quorum) implem
                 .filter(names::contains)
                 .toList();
         return healthy.size() >= state.votes().needed() ? healthy : List.of();
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

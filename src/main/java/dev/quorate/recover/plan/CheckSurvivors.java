@@ -1,6 +1,6 @@
 package dev.quorate.recover.plan;
 
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.Node;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param file the snapshot of the surviving data, which an interrupted recovery may have made
  * @param journal the file that makes this recovery continue the interrupted one
  */
-record CheckSurvivors(String cluster, List<Node> nodes, int voters, Path file, Path journal) implements Step {
+record CheckSurvivors(String cluster, List<Node> nodes, int voters, Path file, Path journal) implements CheckStep {
 
     CheckSurvivors {
         nodes = List.copyOf(nodes);
@@ -46,10 +46,5 @@ record CheckSurvivors(String cluster, List<Node> nodes, int voters, Path file, P
                 .map(_ -> StepState.blocked(
                         "the cluster has served again since its data was saved in " + file,
                         "to begin again with its present data, delete " + journal));
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

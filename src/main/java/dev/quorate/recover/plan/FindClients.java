@@ -1,6 +1,6 @@
 package dev.quorate.recover.plan;
 
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.Node;
 import dev.quorate.remote.CommandResult;
@@ -11,7 +11,7 @@ import java.util.List;
  * Finds programs on a host that use the cluster, such as a Kubernetes API server. They remember revisions and watches of the
  * old cluster, and must be restarted.
  */
-record FindClients(Node node, int port) implements Step {
+record FindClients(Node node, int port) implements CheckStep {
 
     private static final ShellScript LOOK = ShellScript.file("cluster-clients", "look for programs that use etcd");
 
@@ -33,10 +33,5 @@ record FindClients(Node node, int port) implements Step {
                 .map(name -> name + " uses the cluster from this host: restart it afterwards")
                 .toList();
         return StepState.done("", warnings);
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

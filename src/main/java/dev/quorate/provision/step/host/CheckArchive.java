@@ -1,10 +1,10 @@
 package dev.quorate.provision.step.host;
 
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 
 /** Compares the archive that etcd is installed from with its checksum, before anything is changed. */
-public record CheckArchive(UnpackArchive archive) implements Step {
+public record CheckArchive(UnpackArchive archive) implements CheckStep {
 
     @Override
     public String title() {
@@ -26,10 +26,5 @@ public record CheckArchive(UnpackArchive archive) implements Step {
     public StepState inspect() throws InterruptedException {
         StepState state = archive.inspect();
         return state instanceof StepState.Blocked ? state : StepState.done();
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

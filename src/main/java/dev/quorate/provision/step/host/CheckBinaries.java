@@ -1,7 +1,7 @@
 package dev.quorate.provision.step.host;
 
 import dev.quorate.etcd.EtcdVersion;
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.binary.EtcdProgram;
 import dev.quorate.provision.binary.InstalledEtcd;
@@ -9,7 +9,7 @@ import dev.quorate.provision.node.Node;
 import java.util.Optional;
 
 /** Checks that the host has the etcd that its member is to run. */
-public record CheckBinaries(Node node) implements Step {
+public record CheckBinaries(Node node) implements CheckStep {
 
     @Override
     public String title() {
@@ -35,10 +35,5 @@ public record CheckBinaries(Node node) implements Step {
                     "put etcd " + wanted.version() + " there");
         }
         return StepState.done("etcd " + version.get() + " at " + wanted.etcd());
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("the binaries are there already");
     }
 }

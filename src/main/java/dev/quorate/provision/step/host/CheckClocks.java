@@ -2,7 +2,7 @@ package dev.quorate.provision.step.host;
 
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.remote.CommandResult;
 import dev.quorate.remote.Host;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * refuse each other's certificates, and leases expire at the wrong time (etcd issues 9768, 12291). etcd itself warns about
  * differences of one second or more.
  */
-public record CheckClocks(String cluster, List<Host> hosts, Clock clock) implements Step {
+public record CheckClocks(String cluster, List<Host> hosts, Clock clock) implements CheckStep {
 
     private static final Duration WORTH_A_WARNING = Duration.ofSeconds(1);
     private static final Duration TOO_MUCH = Duration.ofMinutes(1);
@@ -127,10 +127,5 @@ public record CheckClocks(String cluster, List<Host> hosts, Clock clock) impleme
         Duration size = by.abs();
         String amount = size.toHours() >= 36 ? Math.round(size.toHours() / 24.0) + " days" : DurationText.seconds(size);
         return amount + (by.isNegative() ? " behind" : " ahead");
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

@@ -1,7 +1,7 @@
 package dev.quorate.provision.step.host;
 
 import dev.quorate.nodeconfig.Setting;
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.HostNeeds;
 import dev.quorate.provision.node.Listeners;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  *
  * @param move how a known member changes its place; empty if it stays where it is
  */
-public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) implements Step {
+public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) implements CheckStep {
 
     /** Expects a known member where the cluster file has it. */
     public CheckHost(Node node, HostNeeds needs) {
@@ -154,10 +154,5 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
                         + " again; to use another host, change the address back and run 'cluster migrate NAME=ADDRESS';"
                         + " if the member's data is lost, run 'member replace NAME'; if the data of all members is lost,"
                         + " run 'cluster down'");
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate.provision.step.host;
 
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.remote.CommandResult;
 import dev.quorate.remote.Host;
@@ -10,7 +10,7 @@ import dev.quorate.remote.ShellCommand;
 import java.time.Duration;
 
 /** Checks whether a host runs commands at all, as the user that makes the changes. Gives up soon on a host that hangs. */
-public record ReachHost(Host host) implements Step {
+public record ReachHost(Host host) implements CheckStep {
 
     /** Connecting has a limit of its own. */
     private static final Duration LIMIT = Duration.ofSeconds(15);
@@ -42,10 +42,5 @@ public record ReachHost(Host host) implements Step {
                     "look at the shell and the limits of the user who logs in");
         }
         return StepState.done("it runs commands");
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }

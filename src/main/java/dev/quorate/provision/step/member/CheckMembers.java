@@ -7,7 +7,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberState;
-import dev.quorate.plan.Step;
+import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.JoiningMember;
 import dev.quorate.provision.node.RunningCluster;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  */
 public record CheckMembers(
         List<JoiningMember> expected, List<String> onRecord, RunningCluster cluster, Set<String> moving)
-        implements Step {
+        implements CheckStep {
 
     public CheckMembers {
         expected = List.copyOf(expected);
@@ -103,10 +103,5 @@ public record CheckMembers(
         return ("%s %s, but is not in the cluster file: add it again and run 'cluster down --member %s', or, if its"
                         + " host is gone, 'member remove %s'")
                 .formatted(name, what, name, name);
-    }
-
-    @Override
-    public void apply() {
-        throw new IllegalStateException("a check has nothing to apply");
     }
 }
