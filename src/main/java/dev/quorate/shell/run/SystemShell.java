@@ -13,6 +13,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,17 +133,17 @@ final class SystemShell implements AutoCloseable {
         if (!process.isAlive()) {
             return;
         }
-        List<ProcessHandle> children = process.descendants().toList();
-        process.destroy();
-        children.forEach(ProcessHandle::destroy);
+        // Process.destroy would also close the input, and so wait for a writer that a full pipe holds up.
+        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
+        all.forEach(ProcessHandle::destroy);
         boolean interrupted = Thread.interrupted();
         try {
             process.waitFor(GRACE_MILLISECONDS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             interrupted = true;
         }
-        children.forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+        all.forEach(ProcessHandle::destroyForcibly);
         if (interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -188,10 +188,10 @@ class LineOutputTest {
     }
 
     @Test
-    void endsEverythingWhenInterrupted() throws InterruptedException {
+    void endsEverythingWhenInterruptedWithAFullPipe() throws InterruptedException {
         Thread line = Thread.ofPlatform().start(() -> run("many | (sleep 1000; true)"));
-        while (written.get() == 0) {
-            Thread.onSpinWait();
+        for (long before = -1; written.get() == 0 || written.get() != before || !sleeps(); line.join(100)) {
+            before = written.get();
         }
 
         line.interrupt();
@@ -281,5 +281,11 @@ class LineOutputTest {
         run("run " + file("ask > /dev/null"));
 
         assertThat(streams.error()).containsExactly("true", "false", "false");
+    }
+
+    private static boolean sleeps() {
+        return ProcessHandle.current()
+                .descendants()
+                .anyMatch(process -> process.info().command().orElse("").endsWith("sleep"));
     }
 }
