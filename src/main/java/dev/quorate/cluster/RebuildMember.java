@@ -46,7 +46,7 @@ record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
     @Override
     public List<Stage> plan(OperationContext cluster) {
         boolean hasOldData = JoinedMembers.of(cluster.home()).has(member());
-        return Stage.sequence(hasOldData ? isolate(cluster) : List.of(), replacement.plan(cluster));
+        return Stage.sequence(hasOldData ? isolate(cluster) : List.of(), replacement.stages(cluster));
     }
 
     private List<Stage> isolate(OperationContext cluster) {

@@ -18,9 +18,11 @@ import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.found.CheckCertificates;
 import dev.quorate.provision.node.HostNeeds;
+import dev.quorate.provision.node.JoiningMember;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.step.host.CheckBinaries;
 import dev.quorate.provision.step.host.CheckHost;
+import dev.quorate.provision.step.member.CheckRejoin;
 import dev.quorate.spec.EtcdSpec;
 import dev.quorate.spec.MemberSettings.State;
 import dev.quorate.spec.NodeSpec;
@@ -59,6 +61,17 @@ record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions opt
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
+        List<Stage> stages = stages(cluster);
+        if (stages.isEmpty() || !JoinedMembers.of(cluster.home()).has(member.name())) {
+            return stages;
+        }
+        JoiningMember leaving = new JoiningMember(cluster.layout(old, State.NEW).node());
+        Step check = new CheckRejoin(leaving, cluster.etcd(cluster.currentBut(member.name())));
+        return Stage.sequence(List.of(Stage.of(check)), stages);
+    }
+
+    /** The plan for a member that has to leave whatever the state of the others. */
+    List<Stage> stages(OperationContext cluster) {
         if (cluster.reached().stream().noneMatch(layout -> layout.member().equals(member))) {
             return List.of(); // its host is reported
         }

@@ -1,7 +1,10 @@
 package dev.quorate.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.etcd.EtcdClient;
+import dev.quorate.etcd.PeerUrls;
 import dev.quorate.etcd.grpc.JetcdClients;
 import dev.quorate.operation.ClusterHome;
 import dev.quorate.operation.ClusterOperation;
@@ -9,6 +12,7 @@ import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.PlanOptions;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.plan.PlanListener;
+import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.file.ClusterDocument;
 import dev.quorate.spec.file.ClusterFile;
@@ -57,6 +61,27 @@ class InterruptedReplacementIT {
             assertThat(id(cluster)).isNotEqualTo(before);
             assertThat(cluster.state().votes().healthy()).isEqualTo(3);
             assertThat(cluster.up().changes()).isZero();
+        }
+    }
+
+    @Test
+    void noOtherMemberLeavesWhileOneHasNotJoined() throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(directory, 3)) {
+            cluster.up();
+            long before = id(cluster);
+            RunningCluster running = cluster.etcd();
+            try (EtcdClient client = running.connect()) {
+                running.change(client, () -> client.membership().add(PeerUrls.parse("https://127.0.0.1:1"), true));
+                client.endpoints()
+                        .forEach(endpoint -> client.at(endpoint).membership().list(true));
+            }
+            KnownCluster known = cluster.known();
+
+            assertThatThrownBy(() -> cluster.operations()
+                            .change(known, replacement(known.member("etcd2")), PlanListener.NONE)
+                            .requireClear())
+                    .hasMessageContaining("is still a learner, so etcd2 could not join again");
+            assertThat(id(cluster)).isEqualTo(before);
         }
     }
 

@@ -21,6 +21,7 @@ import dev.quorate.plan.PlanListener;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.provision.binary.EtcdBinaries;
 import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.provision.step.certificate.DistributeCertificates;
 import dev.quorate.remote.Host;
 import dev.quorate.remote.local.LocalHost;
@@ -35,6 +36,7 @@ import dev.quorate.spec.ServiceSpec;
 import dev.quorate.spec.file.ClusterDocument;
 import dev.quorate.spec.file.ClusterFile;
 import dev.quorate.spec.file.SpecWriter;
+import dev.quorate.time.Polling;
 import dev.quorate.time.Sleeper;
 import dev.quorate.time.WorkingClock;
 import java.io.IOException;
@@ -144,6 +146,12 @@ public final class LocalCluster implements AutoCloseable {
         report.requireClear();
         known.recordApplied();
         return report;
+    }
+
+    /** The cluster as steps see it. */
+    public RunningCluster etcd() {
+        Polling patience = new Polling(Thread::sleep, Duration.ofSeconds(60), Duration.ofMillis(100));
+        return new RunningCluster(known().spec().name(), new JetcdClients(), settings(), patience);
     }
 
     public EtcdClient connect() {

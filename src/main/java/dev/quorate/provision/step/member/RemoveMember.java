@@ -55,7 +55,9 @@ public record RemoveMember(JoiningMember leaving, RunningCluster cluster) implem
                         "repair one of the others first");
             }
             return StepState.needed(
-                    "%d members will be left, %d of them answer".formatted(votes.voters(), votes.healthy()),
+                    votes.voters() == 1
+                            ? "one member will be left"
+                            : "%d members will be left, %d of them answer".formatted(votes.voters(), votes.healthy()),
                     List.of("member remove " + leaving.name()));
         }
     }
