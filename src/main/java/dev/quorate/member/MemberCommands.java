@@ -108,9 +108,8 @@ public final class MemberCommands implements CommandGroup {
 
     private void remove(Invocation line) throws InterruptedException {
         long target = finder.find(line.get(WHICH));
-        guard.beforeRemoving(line, target);
-        line.print(HexIds.ofMembers(
-                MembershipChangeView.removed(target, membership().remove(target)), line.hex()));
+        Membership staying = guard.beforeRemoving(line, target).membership();
+        line.print(HexIds.ofMembers(MembershipChangeView.removed(target, staying.remove(target)), line.hex()));
     }
 
     private void update(Invocation line) throws InterruptedException {

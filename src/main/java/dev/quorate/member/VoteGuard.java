@@ -1,6 +1,7 @@
 package dev.quorate.member;
 
 import dev.quorate.command.Invocation;
+import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.PeerUrls;
 import dev.quorate.etcd.Quorum;
 import dev.quorate.failure.ExitCode;
@@ -105,16 +106,40 @@ final class VoteGuard {
         }
     }
 
-    void beforeRemoving(Invocation line, long id) throws InterruptedException {
-        Optional<ClusterState> state = line.interactive() ? looked() : Optional.empty();
+    /**
+     * Shows the votes that remain, and returns the client to send the removal with. That is one of a member that stays, if
+     * there is a choice: a member that removes itself may stop before it answers.
+     */
+    EtcdClient beforeRemoving(Invocation line, long id) throws InterruptedException {
+        EtcdClient client = connections.client();
+        Optional<ClusterState> state =
+                line.interactive() || client.endpoints().size() > 1 ? looked() : Optional.empty();
         Optional<MemberState> leaving = member(state, id);
         if (state.isEmpty() || leaving.isEmpty()) {
-            return;
+            return client;
         }
-        Quorum now = state.get().votes();
-        String consequence =
-                leaving.get().name() + " leaves the cluster for good; " + counted(now, without(leaving.get(), now));
-        new Confirmation(line).of(new Risk.Loss(consequence, leaving.get().name()));
+        if (line.interactive()) {
+            confirmRemoval(line, leaving.get(), state.get().votes());
+        }
+        return state.get().members().stream()
+                .filter(other -> other.member().id() != id && other.votes() && other.healthy())
+                .flatMap(other -> other.endpoint().stream())
+                .filter(client.endpoints()::contains)
+                .findFirst()
+                .map(client::at)
+                .orElse(client);
+    }
+
+    private static void confirmRemoval(Invocation line, MemberState leaving, Quorum now) throws InterruptedException {
+        Quorum after = without(leaving, now);
+        if (after.voters() == 0) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    leaving.name() + " is the only voting member; nothing was sent",
+                    "to remove the whole cluster, run: cluster down");
+        }
+        String consequence = leaving.name() + " leaves the cluster for good; " + counted(now, after);
+        new Confirmation(line).of(new Risk.Loss(consequence, leaving.name()));
     }
 
     private static Optional<MemberState> member(Optional<ClusterState> state, long id) {

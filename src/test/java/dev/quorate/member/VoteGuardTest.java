@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.PeerUrls;
 import dev.quorate.output.OutputFormat;
 import dev.quorate.session.Connections;
@@ -27,7 +28,7 @@ class VoteGuardTest {
     @TempDir
     Path home;
 
-    private final FakeCluster cluster = new FakeCluster("m1")
+    private FakeCluster cluster = new FakeCluster("m1")
             .member(1, "etcd1", "m1")
             .member(2, "etcd2", "m2")
             .member(3, "etcd3", "m3")
@@ -44,6 +45,29 @@ class VoteGuardTest {
         assertThat(line.notes())
                 .containsExactly("etcd2 leaves the cluster for good; votes now: 2 of 3 healthy, 2 needed, 0 may fail;"
                         + " then: 1 of 2 healthy, 2 needed, NO QUORUM");
+    }
+
+    @Test
+    void aRemovalIsSentToAMemberThatStays() throws Exception {
+        cluster = new FakeCluster("m1", "m2")
+                .member(1, "etcd1", "m1")
+                .member(2, "etcd2", "m2")
+                .answering("m1", 1, 1, 9)
+                .answering("m2", 2, 1, 9);
+
+        assertThat(guard().beforeRemoving(line(), 1).endpoints()).containsExactly(new Endpoint("m2"));
+        assertThat(guard().beforeRemoving(line(), 2).endpoints()).containsExactly(new Endpoint("m1"));
+    }
+
+    @Test
+    void refusesToRemoveTheOnlyVoterWithoutAsking() {
+        cluster = new FakeCluster("m1")
+                .member(1, "etcd1", "m1")
+                .learner(2, "etcd2", "m2")
+                .answering("m1", 1, 1, 9);
+
+        assertThatThrownBy(() -> guard().beforeRemoving(line().atTerminal(), 1))
+                .hasMessage("etcd1 is the only voting member; nothing was sent");
     }
 
     @Test
