@@ -41,6 +41,9 @@ record EnableDowngrade(RunningCluster cluster, String version) implements Step {
             return StepState.needed(
                     "the version of the cluster is " + running.cluster(), List.of("downgrade enable " + version));
         }
+        if (running.rising()) {
+            return StepState.needed("no downgrade is enabled", List.of("downgrade enable " + version));
+        }
         List<String> others = running.storedOtherwise(version);
         return others.isEmpty()
                 ? StepState.done("the version of the cluster is " + version)
@@ -51,7 +54,9 @@ record EnableDowngrade(RunningCluster cluster, String version) implements Step {
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            if (!RunningVersions.look(client).cluster().equals(version)) {
+            cluster.patience().until(() -> !RunningVersions.look(client).rising());
+            RunningVersions running = RunningVersions.look(client);
+            if (!running.cluster().equals(version) && running.downgradingTo().isEmpty()) {
                 client.maintenance().downgrade(DowngradeAction.VALIDATE, version);
                 client.maintenance().downgrade(DowngradeAction.ENABLE, version);
             }

@@ -93,6 +93,18 @@ record RunningVersions(ClusterState state, String cluster, Map<String, Set<Strin
         return cluster.equals(version.minorVersion());
     }
 
+    /**
+     * Whether etcd is about to raise the cluster version, as it does within seconds after the last member was upgraded or a
+     * downgrade was cancelled. Known only since etcd 3.6, which reports downgrades.
+     */
+    boolean rising() {
+        Predicate<EndpointStatus> newer = status ->
+                status.storage().downgrade().isPresent() && !status.version().startsWith(cluster + ".");
+        return downgradingTo().isEmpty()
+                && state.members().stream()
+                        .allMatch(member -> member.status().filter(newer).isPresent());
+    }
+
     /** Whether every member responds and runs {@code version}. */
     boolean allRun(EtcdVersion version) {
         return state.members().stream().allMatch(member -> version(member).equals(Optional.of(version)));

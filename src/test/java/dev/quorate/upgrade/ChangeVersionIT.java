@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.EtcdVersion;
+import dev.quorate.etcd.Maintenance.DowngradeAction;
 import dev.quorate.etcd.grpc.JetcdClients;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.plan.PlanListener;
+import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.provision.step.member.RestartRules;
 import dev.quorate.testing.Interruptions;
 import dev.quorate.testing.LocalCluster;
@@ -40,6 +42,7 @@ class ChangeVersionIT {
                 assertThatThrownBy(() -> change(cluster, EtcdBinaries.V3_5, Direction.DOWN))
                         .isInstanceOf(OperatorException.class)
                         .hasMessageContaining("etcd takes one minor version at a time");
+                cancelDowngradeLate(cluster.etcd(), "3.6");
                 change(cluster, EtcdBinaries.V3_6, Direction.DOWN);
 
                 assertThat(cluster.missing(writer.end())).isEmpty();
@@ -63,6 +66,14 @@ class ChangeVersionIT {
                             "restart with other version on etcd2",
                             "restart with other version on etcd3");
             assertThat(cluster.up().changes()).isZero();
+        }
+    }
+
+    /** Cancels a downgrade after etcd has lowered the cluster version, which stays so for some seconds. */
+    private static void cancelDowngradeLate(RunningCluster cluster, String version) throws InterruptedException {
+        new EnableDowngrade(cluster, version).apply();
+        try (EtcdClient client = cluster.connect()) {
+            client.maintenance().downgrade(DowngradeAction.CANCEL, "");
         }
     }
 

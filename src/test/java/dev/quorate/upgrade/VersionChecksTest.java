@@ -104,6 +104,16 @@ class VersionChecksTest {
     }
 
     @Test
+    void aCancelledDowngradeIsEnabledAgainAlthoughTheVersionIsStillLowered() throws Exception {
+        Storage cancelled = new Storage("3.6.0", 0, Optional.of(new DowngradeInfo(false, "")));
+        FakeCluster cluster = running("3.7.3").storing("http://e1", cancelled).storing("http://e2", cancelled);
+        ClusterState state = (ClusterState) ClusterProbe.look(cluster, Duration.ofSeconds(2));
+
+        assertThat(new EnableDowngrade(null, "3.6").judge(new RunningVersions(state, "3.6", same())))
+                .isEqualTo(StepState.needed("no downgrade is enabled", List.of("downgrade enable 3.6")));
+    }
+
+    @Test
     void membersGoBackTo34OnlyWhileTheUpgradeIsUnfinished() throws Exception {
         assertThat(findings(running("3.5.33"), down("3.4.45"), "3.4", same())).isEmpty();
         assertThat(findings(running("3.5.33"), down("3.4.45"), "3.5", same())).isNotEmpty();
