@@ -110,12 +110,15 @@ class ReplIT extends SharedConsole {
 
     @Test
     void noCtrlCComesAtAMomentThatEndsTheConsole() throws Exception {
-        for (int times = 0; times < 200; times++) {
-            console.press(Key.CTRL_C);
+        try (TerminalDriver own = console(home).start()) {
+            own.awaitCursorLine(PROMPT);
+            for (int times = 0; times < 200; times++) {
+                own.press(Key.CTRL_C);
+            }
+            own.awaitSilence(Duration.ofSeconds(2));
+
+            assertThat(own.enter("echo alive").await("[alive]").text()).doesNotContain("Error");
         }
-        console.awaitSilence(Duration.ofMillis(500));
-        assertThat(console.running()).isTrue();
-        assertThat(screenAfter("echo alive")).contains("[alive]");
     }
 
     @Test
@@ -194,7 +197,8 @@ class ReplIT extends SharedConsole {
     @Test
     void standardInputIsTypedUntilCtrlD() throws Exception {
         console.enter("store").awaitCursorLine("…");
-        console.enter("abc").awaitCursorLine("…");
+        console.type("abc").awaitCursorLine("… abc");
+        console.press(Key.ENTER).awaitCursorLine("…");
         console.press(Key.CTRL_D);
 
         console.await("stored 4 bytes");
@@ -268,6 +272,7 @@ class ReplIT extends SharedConsole {
             dumb.enter("two'").await("two]");
             dumb.enter("secret").await("secret:");
             dumb.enter("hunter2").await("secret of 7");
+            dumb.await("the prompt", screen -> screen.cursorLine().endsWith(">"));
             dumb.press(Key.CTRL_D);
             assertThat(dumb.awaitExit()).isZero();
 

@@ -9,14 +9,14 @@ import org.jline.utils.ScreenTerminal;
 /**
  * What a terminal shows at one moment.
  *
- * @param scrolledOff the lines that left at the top, oldest first, without trailing blanks
+ * @param scrolledOff the rows that left at the top, oldest first, as the terminal stores them
  * @param lines as many as the terminal has rows, without trailing blanks
  * @param cells the colours and styles behind {@code lines}, row by row
  * @param cursorColumn counted from 0
  * @param cursorRow counted from 0
  */
 public record Screen(
-        List<String> scrolledOff, List<String> lines, List<List<Cell>> cells, int cursorColumn, int cursorRow) {
+        List<long[]> scrolledOff, List<String> lines, List<List<Cell>> cells, int cursorColumn, int cursorRow) {
 
     public Screen {
         scrolledOff = List.copyOf(scrolledOff);
@@ -58,10 +58,7 @@ public record Screen(
                 cells.add(rowOf(content, row * columns, columns));
             }
             List<String> lines = cells.stream().map(Screen::textOf).toList();
-            List<String> scrolledOff = terminal.getHistory().stream()
-                    .map(row -> textOf(rowOf(row, 0, row.length)))
-                    .toList();
-            return new Screen(scrolledOff, lines, cells, cursor[0], cursor[1]);
+            return new Screen(terminal.getHistory(), lines, cells, cursor[0], cursor[1]);
         }
     }
 
@@ -94,7 +91,7 @@ public record Screen(
 
     /** Everything since the start, as far as the terminal remembers it. */
     public String everything() {
-        return Stream.concat(scrolledOff.stream(), lines.stream())
+        return Stream.concat(scrolledOff.stream().map(row -> textOf(rowOf(row, 0, row.length))), lines.stream())
                 .collect(Collectors.joining("\n"))
                 .stripTrailing();
     }

@@ -282,17 +282,24 @@ public final class TerminalDriver implements AutoCloseable {
         }
     }
 
+    /** Whether the program reads a line now: JLine turns bracketed paste on for that time. */
+    public boolean readsLine() {
+        String written = transcript();
+        return written.lastIndexOf("\033[?2004h") > written.lastIndexOf("\033[?2004l");
+    }
+
     /** Waits until nothing new has been written for {@code silence}. For "nothing more happens", not to await something. */
     public Screen awaitSilence(Duration silence) throws InterruptedException {
         long deadline = System.nanoTime() + patience.toNanos();
         synchronized (news) {
-            long quietAt = lastNews + silence.toNanos();
+            long begin = System.nanoTime();
+            long quietAt = begin + silence.toNanos();
             while (System.nanoTime() - quietAt < 0 && !ended) {
                 if (System.nanoTime() - deadline > 0) {
                     throw new AssertionError("the program does not stop writing\n" + Screen.of(screen));
                 }
                 waitForNews(quietAt);
-                quietAt = lastNews + silence.toNanos();
+                quietAt = Math.max(begin, lastNews) + silence.toNanos();
             }
             return Screen.of(screen);
         }
