@@ -11,16 +11,18 @@ import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Reads an audit log line by line. Its methods throw {@link OperatorException} if the file cannot be read. */
+/** Reads an audit log line by line, beginning with its rotated files. Its methods throw {@link OperatorException} if the file cannot be read. */
 public record AuditFile(Path path) {
 
     /** In bytes. A longer line is damaged, and the rest of it is not kept in memory. */
@@ -30,7 +32,7 @@ public record AuditFile(Path path) {
     public long read(Consumer<AuditEntry> reader) {
         ObjectMapper json = new ObjectMapper();
         AtomicLong damaged = new AtomicLong();
-        lines(line -> parse(json, line).ifPresentOrElse(reader, damaged::incrementAndGet));
+        lines(_ -> {}, line -> parse(json, line).ifPresentOrElse(reader, damaged::incrementAndGet));
         return damaged.get();
     }
 
@@ -40,9 +42,15 @@ public record AuditFile(Path path) {
      * @param noted a hash that the log must contain
      */
     public ChainReport verify(Optional<String> noted) {
+        if (RotatedFiles.isOne(path)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    path + " is only a part of an audit log",
+                    "leave out the number at the end to check all parts");
+        }
         // The head is read first, as another console may append entries during the check.
         ChainCheck check = new ChainCheck(head(), noted);
-        lines(line -> check.next(ChainedLine.parse(line)));
+        lines(check::nextFile, line -> check.next(ChainedLine.parse(line)));
         return check.report();
     }
 
@@ -58,24 +66,62 @@ public record AuditFile(Path path) {
         }
     }
 
-    private void lines(Consumer<String> reader) {
-        if (!Files.isRegularFile(path)) {
-            throw OperatorException.of(
-                    ExitCode.IO,
-                    "there is no audit log at " + path,
-                    "a log begins with the first change; name another one with --file");
-        }
-        try (InputStream in = new FileInputStream(path.toFile())) {
-            StringBuilder line = new StringBuilder();
-            byte[] buffer = new byte[1 << 16];
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                split(buffer, count, line, reader);
-            }
-            if (!line.isEmpty()) {
-                reader.accept(line.toString());
+    /** @param files receives each file before its lines, if there are several */
+    private void lines(Consumer<Path> files, Consumer<String> reader) {
+        try {
+            boolean done = false;
+            while (!done) {
+                done = linesUnlessRotated(files, reader);
             }
         } catch (IOException e) {
             throw unreadable(e);
+        }
+    }
+
+    /** Reads nothing if the log is rotated while it is being opened. Once it is open, a rotation does not matter. */
+    private boolean linesUnlessRotated(Consumer<Path> files, Consumer<String> reader) throws IOException {
+        List<Path> rotated = new RotatedFiles(path).list();
+        Optional<InputStream> opened = open();
+        try (InputStream newest = opened.orElseGet(InputStream::nullInputStream)) {
+            if (!rotated.equals(new RotatedFiles(path).list())) {
+                return false;
+            }
+            if (opened.isEmpty() && rotated.isEmpty()) {
+                throw OperatorException.of(
+                        ExitCode.IO,
+                        "there is no audit log at " + path,
+                        "a log begins with the first change; name another one with --file");
+            }
+            for (Path file : rotated) {
+                files.accept(file);
+                try (InputStream in = new FileInputStream(file.toFile())) {
+                    linesOf(in, reader);
+                }
+            }
+            if (!rotated.isEmpty()) {
+                files.accept(path);
+            }
+            linesOf(newest, reader);
+            return true;
+        }
+    }
+
+    private Optional<InputStream> open() throws IOException {
+        try {
+            return Files.isRegularFile(path) ? Optional.of(Files.newInputStream(path)) : Optional.empty();
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static void linesOf(InputStream in, Consumer<String> reader) throws IOException {
+        StringBuilder line = new StringBuilder();
+        byte[] buffer = new byte[1 << 16];
+        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            split(buffer, count, line, reader);
+        }
+        if (!line.isEmpty()) {
+            reader.accept(line.toString());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.audit;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ final class ChainCheck {
 
     private final List<String> problems = new ArrayList<>();
     private String previous = "";
+    private String ofFile = "";
     private long number;
     private long entries;
     private long older;
@@ -26,6 +28,12 @@ final class ChainCheck {
             expected.put(head.hash(), "entries were removed from the end");
         }
         noted.ifPresent(hash -> expected.put(hash, "no entry has the hash " + hash));
+    }
+
+    /** The following lines are those of {@code file}. */
+    void nextFile(Path file) {
+        ofFile = " of " + file.getFileName();
+        number = 0;
     }
 
     void next(ChainedLine line) {
@@ -48,7 +56,7 @@ final class ChainCheck {
 
     private void require(boolean intact, String problem) {
         if (!intact && problems.size() < MAXIMUM_PROBLEMS) {
-            problems.add("line " + number + " " + problem);
+            problems.add("line " + number + ofFile + " " + problem);
         }
     }
 

@@ -74,7 +74,8 @@ record AuditCommands(QuorateHome home, Sessions sessions, Clock clock) implement
                         .details("""
                         Each entry has a hash that covers all entries before it. Anyone who can write the file can also \
                         compute new hashes. To detect that, keep the last hash on another machine and pass it to a later \
-                        check with --hash. To start a new log, move audit.jsonl and audit.jsonl.head away.
+                        check with --hash. At 16 MiB audit.jsonl is renamed to audit.jsonl.000001, and so on; the chain \
+                        continues over all these files. To start a new log, move audit.jsonl* away.
                           audit verify\
                         """)
                         .flags(HASH, FILE)
@@ -105,7 +106,7 @@ record AuditCommands(QuorateHome home, Sessions sessions, Clock clock) implement
             throw OperatorException.of(
                     ExitCode.ERROR,
                     file.path() + " is not intact: " + String.join("; ", report.problems()),
-                    "keep the file as evidence; to start a new log, move it away together with its .head file");
+                    "keep it as evidence; to start a new log, move it away together with its .head and numbered files");
         }
         line.print(new ChainView(report));
     }
