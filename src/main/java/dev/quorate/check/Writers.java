@@ -5,6 +5,7 @@ import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.Keys;
 import dev.quorate.etcd.PutRequest;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.job.ProgressMeter;
 import dev.quorate.time.Sleeper;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -28,6 +29,7 @@ record Writers(Keys keys, Bytes prefix, Size size, int clients, IntConsumer prog
     private static final long SHORTEST_PAUSE = SECOND / 1000;
 
     private static final int BETWEEN_PROGRESS = 10;
+    private static final String ACTIVITY = "write keys";
 
     /** The size in bytes of a key without its prefix, and of a value. */
     record Size(int key, int value) {}
@@ -37,13 +39,15 @@ record Writers(Keys keys, Bytes prefix, Size size, int clients, IntConsumer prog
         Latencies latencies = new Latencies();
         long start = System.nanoTime();
         long end = start + duration.toNanos();
-        try (BoundedCalls writes = new BoundedCalls(clients)) {
+        try (BoundedCalls writes = new BoundedCalls(clients);
+                ProgressMeter meter = ProgressMeter.start()) {
             Ticks ticks = new Ticks(start);
             long due = start;
             while (due < end && System.nanoTime() < end) {
                 pauseUntil(due);
                 writes.begin(() -> write(latencies));
                 due = Math.max(due, System.nanoTime() - SHORTEST_PAUSE) + SECOND / rate;
+                meter.report(ACTIVITY, due - start, end - start);
                 ticks.tell(latencies);
             }
             writes.awaitAll();
@@ -54,9 +58,11 @@ record Writers(Keys keys, Bytes prefix, Size size, int clients, IntConsumer prog
     /** Writes {@code count} keys as fast as the cluster accepts them. */
     Latencies.Summary forCount(int count) throws InterruptedException {
         Latencies latencies = new Latencies();
-        try (BoundedCalls writes = new BoundedCalls(clients)) {
+        try (BoundedCalls writes = new BoundedCalls(clients);
+                ProgressMeter meter = ProgressMeter.start()) {
             Ticks ticks = new Ticks(System.nanoTime());
             for (int i = 0; i < count; i++) {
+                meter.report(ACTIVITY, i, count);
                 writes.begin(() -> write(latencies));
                 ticks.tell(latencies);
             }

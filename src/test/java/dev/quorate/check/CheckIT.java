@@ -2,6 +2,7 @@ package dev.quorate.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.KeyRange;
@@ -10,6 +11,8 @@ import dev.quorate.etcd.RangeRequest;
 import dev.quorate.etcd.grpc.JetcdClients;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import dev.quorate.job.JobProgress;
+import dev.quorate.job.JobScope;
 import dev.quorate.output.OutputFormat;
 import dev.quorate.session.Connections;
 import dev.quorate.session.ContextStore;
@@ -20,7 +23,10 @@ import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.Lines;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
+import dev.quorate.time.Polling;
+import dev.quorate.time.Sleeper;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code check …} on a real member, with a short measurement. */
 class CheckIT {
@@ -112,6 +120,22 @@ class CheckIT {
 
         assertThat(thrown).singleElement().isInstanceOf(InterruptedException.class);
         assertThat(keys()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"perf", "datascale --load=medium"})
+    void aJobShowsHowMuchTimeIsLeft(String check) throws Exception {
+        JobScope job = new JobScope(Clock.systemUTC(), Clock.systemUTC());
+        FakeInvocation line = line(("check " + check).split(" "));
+        Thread thread =
+                Thread.ofPlatform().start(() -> job.run(() -> catchThrowable(() -> run(line, Duration.ofMinutes(1)))));
+
+        boolean estimated = new Polling(Sleeper.real(), Duration.ofMinutes(1), Duration.ofMillis(20))
+                .until(() -> job.progress().flatMap(JobProgress::left).isPresent());
+        thread.interrupt();
+        thread.join();
+
+        assertThat(estimated).isTrue();
     }
 
     @Test
