@@ -8,7 +8,7 @@ import dev.quorate.output.LiveScreen;
 import dev.quorate.output.Pager;
 import dev.quorate.output.Surface;
 import dev.quorate.output.VisibleOutput;
-import dev.quorate.shell.run.LessPager;
+import dev.quorate.shell.run.ExternalPager;
 import dev.quorate.shell.run.OperatorTerminal;
 import dev.quorate.shell.run.Questions;
 import dev.quorate.shell.run.Streams;
@@ -37,7 +37,7 @@ final class LineStreams implements OperatorTerminal {
     private volatile Runnable ctrlZ = () -> {};
     private volatile @Nullable LiveScreen screen;
 
-    /** @param environment says where {@code less} is */
+    /** @param environment provides {@code PAGER} and {@code PATH} */
     LineStreams(Terminal terminal, TerminalStyle look, Map<String, String> environment) {
         this.terminal = terminal;
         this.look = look;
@@ -50,7 +50,7 @@ final class LineStreams implements OperatorTerminal {
         if (PlainReader.suits(terminal) || terminal.getRows() <= 2 || terminal.getColumns() <= 0) {
             return Optional.empty();
         }
-        return LessPager.of(environment, terminal.getColumns(), terminal.getRows())
+        return ExternalPager.of(environment, terminal.getColumns(), terminal.getRows())
                 .or(() -> Optional.of(new BuiltInPager(terminal)));
     }
 

@@ -7,6 +7,8 @@ import dev.quorate.testing.terminal.TerminalDriver;
 import dev.quorate.time.Sleeper;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pipes, shell commands and the pager, which share the terminal with the console. */
 class PipesIT extends SharedConsole {
@@ -39,6 +41,16 @@ class PipesIT extends SharedConsole {
         console.type("q").awaitCursorLine(PROMPT);
 
         assertThat(screenAfter("echo after")).contains("[after]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tr a-z A-Z | grep NO77, NO77", "'', no100", "not-installed -x, no5"})
+    void usesThePagerOfTheEnvironmentIfItIsInstalled(String pager, String shown) throws Exception {
+        try (TerminalDriver own = console(home).environment("PAGER", pager).start()) {
+            own.awaitCursorLine(PROMPT);
+
+            own.enter("numbers").await(shown);
+        }
     }
 
     @Test

@@ -69,6 +69,8 @@ public final class TerminalDriver implements AutoCloseable {
             environment.put("TERM", "xterm-256color");
             environment.put("LC_ALL", "C.UTF-8");
             environment.put("NO_COLOR", null);
+            environment.put("PAGER", null);
+            environment.put("LESS", null);
         }
 
         public Builder size(int newColumns, int newRows) {

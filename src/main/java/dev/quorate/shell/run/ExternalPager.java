@@ -15,24 +15,53 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows long results with {@code less}. It starts only when the screen is full, so that short results appear as ever.
+ * Shows long results with {@code $PAGER} or {@code less}. It starts only when the screen is full, so that short results appear as ever.
  *
+ * @param command for the system's shell
  * @param columns of the terminal
  * @param rows of the terminal
  */
-public record LessPager(int columns, int rows) implements Pager {
+public record ExternalPager(String command, int columns, int rows) implements Pager {
 
     /** Quits if all fits, passes colours on, leaves the text on the screen, and ends with Ctrl-C. */
-    private static final String COMMAND = "exec less -FRXK";
+    private static final String LESS_OPTIONS = "-FRXK";
 
-    /** A pager for a terminal of this size; empty if {@code less} is not on the {@code PATH} of {@code environment}. */
+    /** The program of a command that begins without quotes, variables and assignments. */
+    private static final Pattern PROGRAM = Pattern.compile("([\\w./+-]+)(\\s.*)?");
+
+    /**
+     * A pager for a terminal of this size: {@code PAGER} of {@code environment}, else {@code less}; empty if neither is installed. As
+     * in git, an empty {@code PAGER} means no paging, and {@code LESS} gets a default.
+     */
     public static Optional<Pager> of(Map<String, String> environment, int columns, int rows) {
-        boolean installed = Arrays.stream(environment.getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "less")));
-        return installed ? Optional.of(new LessPager(columns, rows)) : Optional.empty();
+        String chosen = environment.getOrDefault("PAGER", "less").strip();
+        return Stream.of(chosen.isEmpty() ? "cat" : chosen, "less")
+                .filter(command -> !isMissing(command, environment))
+                .findFirst()
+                .map(command -> new ExternalPager(withOptions(command), columns, rows));
+    }
+
+    private static String withOptions(String command) {
+        return command.equals("less")
+                ? "exec less " + LESS_OPTIONS
+                : "export LESS=\"${LESS-%s}\"; %s".formatted(LESS_OPTIONS, command);
+    }
+
+    private static boolean isMissing(String command, Map<String, String> environment) {
+        Matcher words = PROGRAM.matcher(command);
+        if (!words.matches()) {
+            return false;
+        }
+        String program = words.group(1);
+        String path = program.contains("/") ? "." : environment.getOrDefault("PATH", "");
+        return Arrays.stream(path.split(File.pathSeparator))
+                .noneMatch(directory -> Files.isExecutable(Path.of(directory).resolve(program)));
     }
 
     @Override
@@ -44,7 +73,7 @@ public record LessPager(int columns, int rows) implements Pager {
     private final class Page extends OutputStream {
         private final OutputStream terminal;
         private final ByteArrayOutputStream held = new ByteArrayOutputStream();
-        private @Nullable SystemShell less;
+        private @Nullable SystemShell pager;
         private @Nullable ShellPipe pipe;
         private final RowCounter cursor = new RowCounter(columns);
 
@@ -68,8 +97,8 @@ public record LessPager(int columns, int rows) implements Pager {
                 cursor.advance(bytes[index]);
             }
             if (cursor.row() >= rows) {
-                SystemShell started = SystemShell.start(COMMAND, Redirect.PIPE, terminal, true);
-                less = started;
+                SystemShell started = SystemShell.start(command, Redirect.PIPE, terminal, true);
+                pager = started;
                 pipe = new ShellPipe(started::input, true);
                 pass(held.toByteArray(), 0, held.size());
             }
@@ -87,12 +116,12 @@ public record LessPager(int columns, int rows) implements Pager {
 
         @Override
         public void close() throws IOException {
-            if (less == null || pipe == null) {
+            if (pager == null || pipe == null) {
                 terminal.write(held.toByteArray());
                 terminal.flush();
                 return;
             }
-            try (SystemShell reading = less;
+            try (SystemShell reading = pager;
                     ShellPipe rest = pipe) {
                 rest.end();
                 reading.join();
