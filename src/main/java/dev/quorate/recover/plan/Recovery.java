@@ -2,6 +2,7 @@ package dev.quorate.recover.plan;
 
 import dev.quorate.command.Invocation;
 import dev.quorate.etcd.Endpoint;
+import dev.quorate.etcd.Quorum;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
@@ -44,6 +45,7 @@ final class Recovery {
     private final Clock clock;
     private Optional<Instant> begun = Optional.empty();
     private boolean servedBefore;
+    private boolean continues;
 
     /**
      * @param bump amount to add to the newest revision
@@ -88,7 +90,8 @@ final class Recovery {
     RecoveryRecord record(OperationContext context, String subject) {
         RecoveryRecord fresh = fresh(context.spec(), subject, context.timestamp());
         RecoveryRecord found = RecoveryRecord.of(context.home(), fresh);
-        RecoveryRecord record = found.equals(fresh) || lostDataSince(found, context) ? fresh : found;
+        continues = !found.equals(fresh) && !lostDataSince(found, context);
+        RecoveryRecord record = continues ? found : fresh;
         servedBefore = record.verified();
 
         return record;
@@ -117,10 +120,15 @@ final class Recovery {
                 && (empty || progress.contains(StagedData.Progress.NOTHING));
     }
 
-    /** Whether an interrupted recovery of the same {@code subject} is continued. */
-    boolean continues(KnownCluster cluster, String subject) {
+    /** Whether an interrupted recovery of the same {@code subject} is on record. Only the hosts tell whether it can be continued. */
+    boolean isOnRecord(KnownCluster cluster, String subject) {
         RecoveryRecord fresh = fresh(cluster.spec(), subject, "");
         return !RecoveryRecord.of(cluster.home(), fresh).equals(fresh);
+    }
+
+    /** Whether {@link #record} has returned that of an interrupted recovery. */
+    boolean continues() {
+        return continues;
     }
 
     private RecoveryRecord fresh(ClusterSpec spec, String subject, String mark) {
@@ -144,7 +152,9 @@ final class Recovery {
         Set<String> names =
                 leftOut.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
         return Stage.of(new CheckLeftOut(
-                        atOldHosts(context, leftOut), names, context.all().size() / 2 + 1))
+                        atOldHosts(context, leftOut),
+                        names,
+                        new Quorum(context.all().size(), 0).needed()))
                 .onlyIf(!leftOut.isEmpty());
     }
 

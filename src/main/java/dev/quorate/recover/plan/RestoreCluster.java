@@ -11,6 +11,7 @@ import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
 import dev.quorate.snapshot.VerifiedSnapshot;
 import java.util.List;
+import java.util.Set;
 
 /** Makes a new cluster with the data of a snapshot. */
 record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery recovery) implements RecoveryOperation {
@@ -24,18 +25,23 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
         return "%s %s %d".formatted(name(), snapshot.file().toAbsolutePath(), snapshot.revision());
     }
 
-    /** The size of the data to restore. An interrupted recovery has used the room for it already. */
+    /** The size of the data to restore. An interrupted recovery has used the room for it already; if it begins again, the plan checks the room. */
     @Override
     public long size() {
-        return recovery.continues(cluster, subject()) ? 0 : snapshot.size();
+        return recovery.isOnRecord(cluster, subject()) ? 0 : snapshot.size();
     }
 
     @Override
     public List<Stage> plan(OperationContext context) {
         requireReadableBy(context.spec().etcd().version());
-        RestoreStages stages = new RestoreStages(context, recovery.options(), recovery.record(context, subject()));
+        RecoveryRecord record = recovery.record(context, subject());
+        RestoreStages stages = new RestoreStages(context, recovery.options(), record);
+        boolean beginsAgain = recovery.isOnRecord(cluster, subject()) && !recovery.continues();
+        Stage checkRoom =
+                Stage.parallel(context.reached(), member -> recovery.check(member, Set.of(), snapshot.size()));
         return Stage.sequence(
-                List.of(recovery.checkLeftOut(context)), stages.all(List.of(), snapshot.file(), recovery.bump()));
+                List.of(checkRoom.onlyIf(beginsAgain), recovery.checkLeftOut(context)),
+                stages.all(List.of(), snapshot.file(), recovery.bump()));
     }
 
     /** @throws OperatorException if the snapshot is from a newer minor version: etcd {@code version} would not start with it */

@@ -30,10 +30,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -122,6 +124,43 @@ class RecoveryIT {
 
             assertThat(cluster.missing(List.of("between"))).isEmpty();
             assertThat(revision(cluster)).isGreaterThan(2 * BUMP);
+        }
+    }
+
+    @Test
+    void checksTheRoomForTheSnapshotIfARestoreBeginsAgain() throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(directory, 3)) {
+            cluster.up();
+            Path file = directory.resolve("a.db");
+            try (EtcdClient client = cluster.connect()) {
+                save(client, file);
+            }
+
+            cluster.operations().change(cluster.known(), restore(cluster, file), PlanListener.NONE);
+            var huge = new VerifiedSnapshot(
+                    file,
+                    VerifiedSnapshot.of(file).sha256(),
+                    Instant.EPOCH,
+                    VerifiedSnapshot.of(file).revision(),
+                    1,
+                    1L << 48,
+                    Optional.empty(),
+                    false,
+                    List.of());
+            var again = new RestoreCluster(cluster.known(), huge, recovery());
+            assertThat(cluster.operations()
+                            .preview(cluster.known(), again)
+                            .obstacles()
+                            .targets())
+                    .isEmpty();
+
+            loseAllButTheBest(cluster, "var");
+
+            assertThat(cluster.operations()
+                            .preview(cluster.known(), again)
+                            .obstacles()
+                            .targets())
+                    .containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
         }
     }
 
