@@ -47,11 +47,11 @@ final class RunbookCommands implements CommandGroup {
                 .flatMap(Runbook::named)
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.INVALID_INPUT,
-                        "there is no runbook \"" + name + "\"",
+                        "unknown runbook \"" + name + "\"",
                         Runbook.all().stream()
                                 .map(Runbook::name)
-                                .collect(Collectors.joining(", ", "there are: ", ""))));
-        line.note("there is no runbook \"" + name + "\"; this is " + nearest.name());
+                                .collect(Collectors.joining(", ", "choose one of: ", ""))));
+        line.note("unknown runbook \"" + name + "\"; showing the closest match, " + nearest.name());
         return nearest;
     }
 }

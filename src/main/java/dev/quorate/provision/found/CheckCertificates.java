@@ -46,7 +46,7 @@ public record CheckCertificates(NodeLayout layout, Clock clock) implements Check
     private Optional<String> fault(ClusterCertificates.Pair pair) throws InterruptedException {
         Optional<Certificate> found = FoundCertificate.at(layout.host(), pair.certificate());
         if (found.isEmpty()) {
-            return Optional.of("there is no certificate in " + pair.certificate());
+            return Optional.of(pair.certificate() + " is missing or is not a PEM certificate");
         }
         if (!found.get().validity().holdsAt(clock.instant())) {
             return Optional.of(pair.certificate() + " has expired or is not valid yet");
@@ -59,7 +59,7 @@ public record CheckCertificates(NodeLayout layout, Clock clock) implements Check
     private Optional<String> distrust(ClusterCertificates files) throws InterruptedException {
         Optional<CertificateChain> trusted = FoundCertificate.chainAt(layout.host(), files.authority());
         if (trusted.isEmpty()) {
-            return Optional.of("there is no certificate in " + files.authority());
+            return Optional.of(files.authority() + " is missing or is not a PEM certificate");
         }
         Path peer = files.peer(layout.member()).certificate();
         return FoundCertificate.chainAt(layout.host(), peer)
