@@ -10,9 +10,11 @@ import dev.quorate.plan.PlanRunner;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.plan.StepOutcome;
+import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.step.host.ReachHost;
 import dev.quorate.spec.NodeSpec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -127,7 +129,7 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
         }
     }
 
-    /** Passes on the result for each host, but no other events of the inspection. */
+    /** Passes on the result for each host and the warnings, but no other events of the inspection. */
     private record Telling(PlanListener listener) implements PlanListener {
         @Override
         public void stepFinished(StepOutcome outcome) {
@@ -135,6 +137,17 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
                 listener.targetLeftOut(outcome);
             } else {
                 listener.stepFinished(outcome);
+            }
+        }
+
+        @Override
+        public void stageFinished(Stage stage, List<StepOutcome> outcomes, Duration took) {
+            List<StepOutcome> warned = outcomes.stream()
+                    .filter(outcome -> outcome.before() instanceof StepState.Done done
+                            && !done.warnings().isEmpty())
+                    .toList();
+            if (!warned.isEmpty()) {
+                listener.stageFinished(stage, warned, Duration.ZERO);
             }
         }
     }

@@ -13,9 +13,7 @@ import dev.quorate.spec.ClusterSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -181,15 +179,7 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole, Optiona
 
     /** Warnings that several hosts share are shown once. */
     List<String> warnings() {
-        Map<String, List<String>> targets = new LinkedHashMap<>();
-        for (PlanRow row : rows(PlanRow.State.DONE)) {
-            row.changes()
-                    .forEach(warning -> targets.computeIfAbsent(warning.text(), _ -> new ArrayList<>())
-                            .add(row.target()));
-        }
-        return targets.entrySet().stream()
-                .map(warning -> String.join(", ", warning.getValue()) + ": " + warning.getKey())
-                .toList();
+        return StepOutcome.warnings(report.outcomes());
     }
 
     @Override

@@ -33,6 +33,11 @@ public final class PlanLog implements PlanListener {
                 .flatMap(outcome -> outcome.step().notes().stream())
                 .forEach(lines);
         outcomes.stream().filter(PlanLog::open).forEach(this::tellOpen);
+        warn(outcomes);
+    }
+
+    void warn(List<StepOutcome> outcomes) {
+        StepOutcome.warnings(outcomes).forEach(warning -> lines.accept("warning: " + warning));
     }
 
     private static boolean open(StepOutcome outcome) {
@@ -42,9 +47,7 @@ public final class PlanLog implements PlanListener {
     private void tellOpen(StepOutcome outcome) {
         String what = outcome.step().title() + " on " + outcome.step().target();
         switch (outcome.before()) {
-            case StepState.Done(String found, List<String> warnings, boolean differs) ->
-                warnings.forEach(
-                        warning -> lines.accept("warning: " + outcome.step().target() + ": " + warning));
+            case StepState.Done _ -> {}
             case StepState.Needed(String why, List<Change> changes) -> {
                 lines.accept("would " + what + ": " + why);
                 changes.forEach(change -> lines.accept("    " + change.text()));

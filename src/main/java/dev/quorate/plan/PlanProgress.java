@@ -100,10 +100,11 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
         } else if (outcome.failure().isPresent()) {
             tell(outcome, "failed");
         }
-        if (outcome.before() instanceof StepState.Done(String found, List<String> warnings, boolean differs)) {
-            warnings.forEach(
-                    warning -> lines.accept("warning: " + outcome.step().target() + ": " + warning));
-        }
+    }
+
+    @Override
+    public void stageFinished(Stage stage, List<StepOutcome> outcomes, Duration took) {
+        summary.warn(outcomes);
     }
 
     @Override
@@ -133,6 +134,7 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
     /** Reports a dry run that found nothing to do, as if the plan had been run. */
     public void nothingToDo(PlanReport report) {
         report.outcomes().forEach(this::stepFinished);
+        summary.warn(report.outcomes());
         planFinished(report, Duration.ZERO);
     }
 

@@ -2,6 +2,9 @@ package dev.quorate.plan;
 
 import dev.quorate.failure.OperatorException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,6 +20,21 @@ public record StepOutcome(
     /** Whether the step was refused. Any other failure means that it could not inspect or change its target. */
     public boolean refused() {
         return before instanceof StepState.Blocked;
+    }
+
+    /** The warnings of {@code outcomes}, each once, after the targets that it concerns: {@code etcd1, etcd2: text}. */
+    public static List<String> warnings(List<StepOutcome> outcomes) {
+        Map<String, String> targets = new LinkedHashMap<>();
+        for (StepOutcome outcome : outcomes) {
+            if (outcome.before instanceof StepState.Done done) {
+                done.warnings()
+                        .forEach(warning ->
+                                targets.merge(warning, outcome.step.target(), (some, more) -> some + ", " + more));
+            }
+        }
+        return targets.entrySet().stream()
+                .map(warning -> warning.getValue() + ": " + warning.getKey())
+                .toList();
     }
 
     static StepOutcome unchanged(Step step, StepState state, Duration took) {

@@ -59,6 +59,24 @@ class PlanProgressTest {
         assertThat(lines).contains("stage 3 of 3: save on etcd2 (0 s so far, the last)");
     }
 
+    @Test
+    void showsAWarningOfSeveralHostsOnce() {
+        StepState limited = StepState.done("enabled", List.of("the limit is not in effect"));
+        Stage stage = stage(
+                "write unit",
+                new RecordedStep("etcd1", new ArrayList<>(), limited),
+                new RecordedStep("etcd2", new ArrayList<>(), limited));
+        List<String> lines = new ArrayList<>();
+
+        try (PlanProgress progress = new PlanProgress(lines::add, CLOCK)) {
+            new PlanRunner(CLOCK, 1).run(new Plan("cluster up", "run it again", List.of(stage)), progress);
+        }
+
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("warning"))
+                .containsExactly("warning: etcd1, etcd2: the limit is not in effect");
+    }
+
     private static Stage stage(String title, Step... steps) {
         return new Stage(title, Stage.Order.ONE_BY_ONE, List.of(steps));
     }
