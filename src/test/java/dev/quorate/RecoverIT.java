@@ -3,6 +3,7 @@ package dev.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.etcd.EtcdClient;
+import dev.quorate.output.Quoting;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.pki.store.StoreRenewals;
 import dev.quorate.remote.Host;
@@ -19,6 +20,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -174,6 +176,46 @@ class RecoverIT {
     }
 
     @Test
+    @Order(2)
+    void recommendsTheLineThatContinuesAnInterruptedRestore() throws Exception {
+        Path file = home.resolve("my backup.db");
+        String line = "recover restore " + Quoting.of(file.toString()) + " --bump-revision 5000";
+        type("snapshot save '" + file + "'");
+
+        interrupt(line, "restore snapshot on .*: done");
+        assertThat(type("recover")).contains("lab: healthy", "no data was replaced yet", "only if you still want it");
+        assertThat(run("doctor --period 1ms --no-hosts").output())
+                .contains("a recovery of this cluster was interrupted");
+        for (String note : List.of("stop member on .*: done", "stage .*: replace data", "replace data on .*: done")) {
+            interrupt(line, note);
+            assertThat(advice("a recovery is not complete")).isEqualTo(line);
+        }
+        assertThat(run("doctor").error()).anyMatch(each -> each.contains("a recovery was interrupted"));
+        interrupt(line, "stage .*: verify cluster");
+        type("put since 1");
+        Path moved = Files.move(file, home.resolve("moved.db"));
+        assertThat(type("recover")).contains("cannot be continued").doesNotContain("do: ");
+        Files.move(moved, file);
+        type(advice("a recovery is not complete") + " --yes");
+
+        assertThat(cluster.missing(List.of("kept", "since"))).isEmpty();
+        assertThat(type("recover")).doesNotContain("interrupted");
+    }
+
+    /** Ends {@code line} in the step that prints a note beginning with {@code pattern}. The other hosts complete that stage. */
+    private static void interrupt(String line, String pattern) {
+        AtomicBoolean reached = new AtomicBoolean();
+        Program console = console().noting(note -> {
+            if (note.matches(pattern + ".*")) {
+                reached.set(true);
+                throw new IllegalStateException("the console has died");
+            }
+        });
+        assertThat(console.run("-c", line + " --yes").status()).isNotZero();
+        assertThat(reached).isTrue();
+    }
+
+    @Test
     @Order(3)
     @Tag("long")
     void replacesACaWhoseKeyIsLostOnlyIfToldTo() throws Exception {
@@ -265,10 +307,14 @@ class RecoverIT {
     }
 
     private static Program.Result run(String lines) {
+        return console().run("-c", lines);
+    }
+
+    private static Program console() {
         Program program = new Program(home).with("NEW", "remembered");
         for (String variable : List.of("HOME", "PATH", "QUORATE_CACHE")) {
             Optional.ofNullable(System.getenv(variable)).ifPresent(value -> program.with(variable, value));
         }
-        return program.run("-c", lines);
+        return program;
     }
 }

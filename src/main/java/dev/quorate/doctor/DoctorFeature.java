@@ -29,7 +29,7 @@ public record DoctorFeature(SharedServices shared, Function<String, Optional<Las
                 shared::operations,
                 shared.clock());
         var data = new DataExamination(sessions, shared.sizes(), snapshots);
-        return List.of(new DoctorCommands(
-                new Examination(sessions, shared.connections(), data, hosts, shared.clock(), Sleeper.real())));
+        return List.of(new DoctorCommands(new Examination(
+                shared.home(), sessions, shared.connections(), data, hosts, shared.clock(), Sleeper.real())));
     }
 }

@@ -14,8 +14,10 @@ import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberState;
 import dev.quorate.health.Metrics;
 import dev.quorate.health.MetricsPeriod;
+import dev.quorate.operation.ClusterHome;
 import dev.quorate.session.Connections;
 import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Reply;
 import dev.quorate.session.Sessions;
 import dev.quorate.time.Sleeper;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects everything that the checks need from the members of the session's cluster. Changes nothing. */
 record Examination(
+        QuorateHome home,
         Sessions sessions,
         Connections connections,
         DataExamination data,
@@ -45,7 +48,7 @@ record Examination(
     LivingCluster of(Duration period, boolean withHosts) throws InterruptedException {
         Timeouts timeouts = sessions.current().etcd().timeouts();
         EtcdClient client = connections.client();
-        ClusterState state = ClusterProbe.require(client, timeouts);
+        ClusterState state = state(client, timeouts);
         List<Endpoint> answering = state.members().stream()
                 .filter(member -> member.status().isPresent())
                 .flatMap(member -> member.endpoint().stream())
@@ -77,7 +80,27 @@ record Examination(
                 authentication,
                 clock.instant(),
                 ofData,
-                ofHosts);
+                ofHosts,
+                interruptedRecovery());
+    }
+
+    private ClusterState state(EtcdClient client, Timeouts timeouts) throws InterruptedException {
+        try {
+            return ClusterProbe.require(client, timeouts);
+        } catch (OperatorException e) {
+            if (!interruptedRecovery()) {
+                throw e;
+            }
+            throw new OperatorException(
+                    e.failure().withHint("a recovery was interrupted: run recover to see how to continue"), e);
+        }
+    }
+
+    private boolean interruptedRecovery() {
+        return sessions.current()
+                .cluster()
+                .filter(name -> new ClusterHome(home.cluster(name)).hasInterruptedRecovery())
+                .isPresent();
     }
 
     /** Queries the members that respond, all at the same time. */

@@ -50,6 +50,11 @@ public record ClusterHome(Path directory) {
         return directory.resolve("journal").resolve("recovery");
     }
 
+    /** Whether a recovery is on record that no console is running. */
+    public boolean hasInterruptedRecovery() {
+        return Files.exists(recovery()) && ClusterLock.holder(this).isEmpty();
+    }
+
     /** The cluster file that the hosts matched last: where members were before the file was changed. */
     Path applied() {
         return directory.resolve("journal").resolve("applied.yaml");

@@ -71,9 +71,14 @@ public final class ClusterLock {
 
     /** The command with which another console is changing the cluster, with its user and its start; empty if there is none. */
     public static Optional<String> otherHolder(ClusterHome home) {
+        return holder(home).filter(holder -> !isOwn(holder));
+    }
+
+    /** Like {@link #otherHolder}, but a job of this console counts too. */
+    public static Optional<String> holder(ClusterHome home) {
         try {
             return Optional.of(LockFile.holder(home.lock()))
-                    .filter(holder -> process(holder).isPresent() && !isOwn(holder));
+                    .filter(holder -> process(holder).isPresent());
         } catch (IOException _) {
             return Optional.empty();
         }

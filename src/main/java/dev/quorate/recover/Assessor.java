@@ -35,6 +35,7 @@ final class Assessor {
         return evidence.unknown()
                 .filter(_ -> evidence.hosts())
                 .map(unknown -> afterAdoption(found, unknown))
+                .or(() -> evidence.recovery().map(recovery -> new RecoveryAdvice(found, recovery).assess()))
                 .orElse(found);
     }
 
@@ -107,17 +108,9 @@ final class Assessor {
         Advice login = new Advice("recover --user root" + evidence.context(), "asks for the password");
         return evidence.refusal()
                 .or(evidence.serving()::refusal)
-                .filter(_ -> !tooFewRun())
+                .filter(_ -> !evidence.tooFewRun()) // then no login works, and no password can be set
                 .map(refusal -> new Assessment(
                         evidence, ClusterCondition.LOCKED_OUT, List.of(refusal.what()), List.of(login, reset)));
-    }
-
-    /** Then no login works, and no password can be set. */
-    private boolean tooFewRun() {
-        int running = evidence.members(condition -> condition.canVote() && condition != MemberCondition.STOPPED)
-                .size();
-        return evidence.members().stream().anyMatch(member -> member.host().isPresent())
-                && running < evidence.votesAtBest().needed();
     }
 
     private Optional<Assessment> expired() {

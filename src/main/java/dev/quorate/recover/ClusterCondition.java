@@ -23,6 +23,7 @@ enum ClusterCondition {
     QUORUM_LOST("quorum lost: too few members are left", "quorum-lost"),
     DATA_LOST("data lost: no member that can be reached has any", "all-lost"),
     SPLIT("split: the members belong to different clusters", "two-clusters"),
+    RECOVERING("a recovery is not complete", ""),
     NOT_CREATED("not created yet", ""),
     NOT_ADOPTED("its hosts have data, but it was neither built nor adopted here", ""),
     UNREADABLE("unknown: the data of a member cannot be read", ""),

@@ -6,6 +6,7 @@ import dev.quorate.failure.Failure;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.SizeLog;
 import dev.quorate.operation.LastSnapshot;
+import dev.quorate.recover.plan.UnfinishedRecovery;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,8 @@ record ClusterEvidence(
         Optional<SizeLog.Entry> seen,
         Optional<LastSnapshot> snapshot,
         ServingEvidence serving,
-        Optional<UnknownCluster> unknown) {
+        Optional<UnknownCluster> unknown,
+        Optional<UnfinishedRecovery> recovery) {
 
     ClusterEvidence {
         endpoints = List.copyOf(endpoints);
@@ -87,6 +89,14 @@ record ClusterEvidence(
 
     boolean quorum() {
         return state.filter(ClusterState::quorum).isPresent();
+    }
+
+    /** Whether the hosts show that too few members run for a quorum. */
+    boolean tooFewRun() {
+        int running = members(condition -> condition.canVote() && condition != MemberCondition.STOPPED)
+                .size();
+        return members.stream().anyMatch(member -> member.host().isPresent())
+                && running < votesAtBest().needed();
     }
 
     /** The votes if every member that has its data is started. */

@@ -18,6 +18,7 @@ import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.LastSnapshot;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.recover.HostAnswers.Answer;
+import dev.quorate.recover.plan.UnfinishedRecovery;
 import dev.quorate.remote.ReadOnlyHost;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
@@ -98,7 +99,7 @@ final class EvidenceCollector {
     ClusterEvidence of(AssessedCluster assessed) throws InterruptedException {
         if (assessed.known().isEmpty()) {
             Endpoints endpoints = endpoints(assessed);
-            return evidence(assessed, endpoints, unhosted(endpoints));
+            return evidence(assessed, endpoints, unhosted(endpoints), Optional.empty());
         }
         KnownCluster cluster = assessed.known().get();
         try (Hosts open = hosts.open(cluster.spec())) {
@@ -116,10 +117,12 @@ final class EvidenceCollector {
         try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock))) {
             Endpoints endpoints = assessed.unknown().isPresent() ? overSsh(layouts) : endpoints(assessed);
             Map<String, Answer<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
-            // A member that has not noticed the loss of the quorum yet looks healthy, and may have the only data.
-            List<NodeLayout> broken = layouts.stream()
-                    .filter(layout -> !endpoints.quorum() || !serves(endpoints, layout))
+            List<NodeLayout> answering = layouts.stream()
                     .filter(layout -> answer(found, layout).value().isPresent())
+                    .toList();
+            // A member that has not noticed the loss of the quorum yet looks healthy, and may have the only data.
+            List<NodeLayout> broken = answering.stream()
+                    .filter(layout -> !endpoints.quorum() || !serves(endpoints, layout))
                     .toList();
 
             try (var closer = HostAnswers.ask(broken, working, layout -> {
@@ -137,7 +140,7 @@ final class EvidenceCollector {
                         .toList();
                 List<MemberEvidence> all = Stream.concat(members.stream(), others(endpoints, layouts))
                         .toList();
-                return evidence(assessed, endpoints, all);
+                return evidence(assessed, endpoints, all, UnfinishedRecovery.of(cluster, answering, clock));
             }
         }
     }
@@ -219,7 +222,11 @@ final class EvidenceCollector {
                 .findFirst();
     }
 
-    private ClusterEvidence evidence(AssessedCluster assessed, Endpoints endpoints, List<MemberEvidence> members) {
+    private ClusterEvidence evidence(
+            AssessedCluster assessed,
+            Endpoints endpoints,
+            List<MemberEvidence> members,
+            Optional<UnfinishedRecovery> recovery) {
         Optional<Long> clusterId = endpoints
                 .state()
                 .map(ClusterState::clusterId)
@@ -248,7 +255,8 @@ final class EvidenceCollector {
                         .filter(_ -> !endpoints.quorum())
                         .flatMap(known -> snapshots.apply(known.spec().name())),
                 endpoints.serving(),
-                assessed.unknown());
+                assessed.unknown(),
+                recovery);
     }
 
     private Endpoints overSsh(List<NodeLayout> layouts) throws InterruptedException {

@@ -283,7 +283,7 @@ class DoctorTest {
         ClusterState state = new ClusterState(
                 CLUSTER, members.stream().map(MemberReadings::state).toList(), Optional.empty());
         return DoctorChecks.all()
-                .findings(new LivingCluster(state, members, Optional.of(true), NOW, data, hosts))
+                .findings(new LivingCluster(state, members, Optional.of(true), NOW, data, hosts, false))
                 .stream()
                 .peek(finding -> assertThat(finding.remedy()).isNotEmpty())
                 .map(finding -> finding.severity().word() + " "

@@ -192,7 +192,8 @@ final class BrokenCluster {
                 seen,
                 snapshot,
                 serving,
-                hosts ? Optional.empty() : Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", "")));
+                hosts ? Optional.empty() : Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", "")),
+                Optional.empty());
     }
 
     Assessment assessment() {

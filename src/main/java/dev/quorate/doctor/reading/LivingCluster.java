@@ -22,7 +22,8 @@ public record LivingCluster(
         Optional<Boolean> authentication,
         Instant time,
         DataReadings data,
-        HostReadings hosts) {
+        HostReadings hosts,
+        boolean interruptedRecovery) {
 
     public LivingCluster {
         members = List.copyOf(members);

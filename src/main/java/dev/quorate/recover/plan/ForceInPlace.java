@@ -54,6 +54,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                         member.node(),
                         nodes,
                         context.all().size())),
+                Stage.of(recovery.recordInPlace(context, survivor.name()).keep("record recovery", context)),
                 Stage.parallel(nodes, StopMember::new),
                 Stage.of(new ForceMember(
                         member.node(), context.timestamp(), context.tools().patience())),

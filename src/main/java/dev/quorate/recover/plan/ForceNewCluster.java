@@ -44,7 +44,7 @@ final class ForceNewCluster implements RecoveryOperation {
 
     @Override
     public List<Stage> plan(OperationContext context) {
-        RecoveryRecord record = recovery.record(context, name());
+        RecoveryRecord record = recovery.record(context, name(), Optional.empty());
         RestoreStages stages = new RestoreStages(context, recovery.options(), record);
         Path file = context.home().directory().resolve("snapshots").resolve("survivor-" + record.mark() + ".db");
         int voters = voters(context.home(), context.spec());

@@ -13,7 +13,6 @@ import dev.quorate.plan.Obstacles;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.node.HostNeeds.Room;
-import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.provision.step.host.CheckHost;
@@ -21,10 +20,10 @@ import dev.quorate.snapshot.VerifiedSnapshot;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.MemberUrls;
 import dev.quorate.spec.NodeSpec;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,8 +43,8 @@ final class Recovery {
     private final Set<String> without;
     private final Clock clock;
     private Optional<Instant> begun = Optional.empty();
-    private boolean servedBefore;
-    private boolean continues;
+    /** Of the interrupted recovery that this one continues. */
+    private Optional<RecoveryPhase> continued = Optional.empty();
 
     /**
      * @param bump amount to add to the newest revision
@@ -87,52 +86,58 @@ final class Recovery {
     }
 
     /** The record of an interrupted recovery of the same {@code subject}, or a new one. */
-    RecoveryRecord record(OperationContext context, String subject) {
-        RecoveryRecord fresh = fresh(context.spec(), subject, context.timestamp());
+    RecoveryRecord record(OperationContext context, String subject, Optional<Path> snapshot) {
+        RecoveryRecord fresh = fresh(
+                context.spec(),
+                subject,
+                context.timestamp(),
+                new RecoveryRequest(snapshot, Optional.empty(), bump, without));
         RecoveryRecord found = RecoveryRecord.of(context.home(), fresh);
-        continues = !found.equals(fresh) && !lostDataSince(found, context);
-        RecoveryRecord record = continues ? found : fresh;
-        servedBefore = record.verified();
-
-        return record;
+        continued = Optional.of(found)
+                .filter(record -> !record.equals(fresh))
+                .map(record -> phase(record, context))
+                .filter(phase -> phase != RecoveryPhase.OBSOLETE);
+        return continues() ? found : fresh;
     }
 
-    /**
-     * Whether a member has lost its data after all got theirs from {@code interrupted}. That is a new disaster: the new cluster may
-     * have served, and continuing would bring back older data than the other members have.
-     */
-    private static boolean lostDataSince(RecoveryRecord interrupted, OperationContext context) {
-        Set<StagedData.Progress> progress = EnumSet.noneOf(StagedData.Progress.class);
-        boolean empty = false;
+    /** The record of a recovery on the original data of {@code survivor}. It only tells {@code recover} which line continues it. */
+    RecoveryRecord recordInPlace(OperationContext context, String survivor) {
+        var request = new RecoveryRequest(Optional.empty(), Optional.of(survivor), bump, without);
+        return RecoveryRecord.of(context.home(), fresh(context.spec(), request.line(), context.timestamp(), request));
+    }
+
+    private static RecoveryPhase phase(RecoveryRecord interrupted, OperationContext context) {
         try {
-            for (Node node : OperationContext.nodes(context.reached())) {
-                progress.add(new StagedData(node, interrupted.mark()).progress());
-                empty |= node.host().files().stat(node.data()).isEmpty();
-            }
+            return RecoveryPhase.of(interrupted, OperationContext.nodes(context.reached()));
         } catch (InterruptedException e) {
             throw new OperatorException(Failure.INTERRUPTION, e);
         }
-        if (interrupted.verified()) {
-            return empty;
-        }
-        return progress.contains(StagedData.Progress.REPLACED)
-                && !progress.contains(StagedData.Progress.RESTORED)
-                && (empty || progress.contains(StagedData.Progress.NOTHING));
     }
 
     /** Whether an interrupted recovery of the same {@code subject} is on record. Only the hosts tell whether it can be continued. */
     boolean isOnRecord(KnownCluster cluster, String subject) {
-        RecoveryRecord fresh = fresh(cluster.spec(), subject, "");
-        return !RecoveryRecord.of(cluster.home(), fresh).equals(fresh);
+        return RecoveryRecord.read(cluster.home())
+                .filter(found -> found.isValidAt(clock.instant()))
+                .filter(found -> found.subject().equals(subject + " " + commonTo(cluster.spec())))
+                .isPresent();
     }
 
     /** Whether {@link #record} has returned that of an interrupted recovery. */
     boolean continues() {
-        return continues;
+        return continued.isPresent();
     }
 
-    private RecoveryRecord fresh(ClusterSpec spec, String subject, String mark) {
-        return new RecoveryRecord(clock.instant(), subject + " " + commonTo(spec), mark, token, false);
+    /** Whether the interrupted recovery has given all members their new data, so that none is replaced now. */
+    boolean hasReplacedAll() {
+        return continued.equals(Optional.of(RecoveryPhase.STARTING)) || servedBefore();
+    }
+
+    private boolean servedBefore() {
+        return continued.equals(Optional.of(RecoveryPhase.VERIFIED));
+    }
+
+    private RecoveryRecord fresh(ClusterSpec spec, String subject, String mark, RecoveryRequest request) {
+        return new RecoveryRecord(clock.instant(), subject + " " + commonTo(spec), mark, token, false, request);
     }
 
     /**
@@ -208,7 +213,7 @@ final class Recovery {
     /** Records that the hosts match the cluster file, and tells the operator what is left to do. */
     void end(Invocation line, KnownCluster cluster, VerifiedSnapshot data) {
         cluster.recordApplied();
-        line.note(servedBefore ? outcomeBefore(cluster, data) : outcome(cluster, data));
+        line.note(servedBefore() ? outcomeBefore(cluster, data) : outcome(cluster, data));
         new ClientAdvice(data).lines().forEach(line::note);
         noteLeftOut(line, cluster);
         RecoveryRecord.delete(cluster.home());

@@ -43,7 +43,7 @@ final class RecoveryCommands implements CommandGroup {
     private static final Flag<Long> BUMP = Flag.value(
             "bump-revision",
             ValueType.of("int", RecoveryCommands::bump),
-            1_000_000_000L,
+            RecoveryRequest.DEFAULT_BUMP,
             "amount to add to the newest revision, so that clients notice that the data was replaced; 0 for none");
 
     private static final Flag<List<String>> WITHOUT = Flag.repeated(

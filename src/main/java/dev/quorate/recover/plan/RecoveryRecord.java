@@ -4,9 +4,14 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.operation.ClusterHome;
+import dev.quorate.operation.OperationContext;
+import dev.quorate.plan.Step;
+import dev.quorate.provision.step.host.KeepRecord;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,17 +26,22 @@ import java.util.Optional;
  * @param token the token of the new cluster
  * @param verified whether the new cluster is complete, so that only temporary files are left to delete
  */
-record RecoveryRecord(Instant begun, String subject, String mark, String token, boolean verified) {
+record RecoveryRecord(
+        Instant begun, String subject, String mark, String token, boolean verified, RecoveryRequest request) {
 
     /** After this time, a recovery begins again: the hosts may have changed too much. */
     private static final Duration VALID = Duration.ofHours(24);
 
     /** The record in {@code home} if it continues {@code fresh}, else {@code fresh}. */
     static RecoveryRecord of(ClusterHome home, RecoveryRecord fresh) {
-        return read(file(home))
+        return read(home)
                 .filter(found -> found.subject.equals(fresh.subject))
-                .filter(found -> found.begun.plus(VALID).isAfter(fresh.begun))
+                .filter(found -> found.isValidAt(fresh.begun))
                 .orElse(fresh);
+    }
+
+    boolean isValidAt(Instant time) {
+        return begun.plus(VALID).isAfter(time);
     }
 
     static Path file(ClusterHome home) {
@@ -51,9 +61,13 @@ record RecoveryRecord(Instant begun, String subject, String mark, String token, 
         }
     }
 
-    private static Optional<RecoveryRecord> read(Path file) {
+    /** Empty if there is none, or if it is damaged. */
+    static Optional<RecoveryRecord> read(ClusterHome home) {
+        Path file = file(home);
         try {
             return Files.exists(file) ? parse(Files.readAllLines(file)) : Optional.empty();
+        } catch (IllegalArgumentException | DateTimeException | CharacterCodingException _) {
+            return Optional.empty();
         } catch (IOException e) {
             throw new OperatorException(Failure.of(ExitCode.IO, "cannot read " + file), e);
         }
@@ -61,21 +75,28 @@ record RecoveryRecord(Instant begun, String subject, String mark, String token, 
 
     /** Returns nothing if the file is incomplete. */
     private static Optional<RecoveryRecord> parse(List<String> lines) {
-        return lines.size() == 5
+        return lines.size() == 9
                 ? Optional.of(new RecoveryRecord(
                         Instant.ofEpochSecond(Long.parseLong(lines.getFirst())),
                         lines.get(1),
                         lines.get(2),
                         lines.get(3),
-                        Boolean.parseBoolean(lines.get(4))))
+                        Boolean.parseBoolean(lines.get(4)),
+                        RecoveryRequest.parse(lines.subList(5, 9))))
                 : Optional.empty();
     }
 
     RecoveryRecord afterVerification() {
-        return new RecoveryRecord(begun, subject, mark, token, true);
+        return new RecoveryRecord(begun, subject, mark, token, true, request);
+    }
+
+    /** The step that writes it. */
+    Step keep(String title, OperationContext context) {
+        return new KeepRecord(context.tools().here(), title, file(context.home()), Optional.of(text()));
     }
 
     String text() {
-        return begun.getEpochSecond() + "\n" + subject + "\n" + mark + "\n" + token + "\n" + verified + "\n";
+        return begun.getEpochSecond() + "\n" + subject + "\n" + mark + "\n" + token + "\n" + verified + "\n"
+                + request.text();
     }
 }

@@ -36,7 +36,7 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
     static Step announce(OperationContext context, NodeSpec survivor) {
         return new KeepRecord(
                 context.tools().here(),
-                "record recovery",
+                "record new cluster",
                 journal(context.home(), survivor),
                 Optional.of(context.timestamp() + "\n"));
     }
@@ -89,6 +89,7 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
         line.note("%s, with the data of %s; writes that only the others had are lost"
                 .formatted(recovery.servesAgain(cluster), survivor.name()));
         recovery.noteLeftOut(line, cluster);
+        RecoveryRecord.delete(cluster.home());
         RecoveryRecord.delete(journal(cluster.home(), survivor));
     }
 

@@ -11,18 +11,22 @@ import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
 import dev.quorate.snapshot.VerifiedSnapshot;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Makes a new cluster with the data of a snapshot. */
 record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery recovery) implements RecoveryOperation {
+    static final String NAME = "recover restore";
 
     @Override
     public String name() {
-        return "recover restore";
+        return NAME;
     }
 
-    private String subject() {
-        return "%s %s %d".formatted(name(), snapshot.file().toAbsolutePath(), snapshot.revision());
+    /** The path is encoded, because it may have line breaks. */
+    String subject() {
+        return "%s %s %d"
+                .formatted(name(), snapshot.file().toAbsolutePath().normalize().toUri(), snapshot.revision());
     }
 
     /** The size of the data to restore. An interrupted recovery has used the room for it already; if it begins again, the plan checks the room. */
@@ -34,7 +38,8 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
     @Override
     public List<Stage> plan(OperationContext context) {
         requireReadableBy(context.spec().etcd().version());
-        RecoveryRecord record = recovery.record(context, subject());
+        RecoveryRecord record =
+                recovery.record(context, subject(), Optional.of(snapshot.file().toAbsolutePath()));
         RestoreStages stages = new RestoreStages(context, recovery.options(), record);
         boolean beginsAgain = recovery.isOnRecord(cluster, subject()) && !recovery.continues();
         Stage checkRoom =
@@ -61,6 +66,9 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
     @Override
     public Risk risk(PlanReport preview) {
         String name = cluster.spec().name();
+        if (recovery.hasReplacedAll()) {
+            return new Risk.Loss("an interrupted recovery of " + name + " continues; no data is replaced again", name);
+        }
         return new Risk.Loss(
                 "all data of %s is replaced by that of %s, revision %d, saved %s; later writes are lost to the cluster, and the old data is moved aside on each host"
                         .formatted(name, snapshot.file().getFileName(), snapshot.revision(), snapshot.saved()),

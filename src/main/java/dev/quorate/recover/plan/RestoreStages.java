@@ -8,7 +8,6 @@ import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
 import dev.quorate.provision.node.Node;
 import dev.quorate.provision.node.NodeLayout;
-import dev.quorate.provision.step.host.KeepRecord;
 import dev.quorate.provision.step.member.StartMember;
 import dev.quorate.spec.MemberSettings.State;
 import dev.quorate.spec.MemberUrls;
@@ -80,7 +79,7 @@ final class RestoreStages {
     /** Makes every host fit to run its member, without touching data. */
     private List<Stage> prepare() {
         return List.of(
-                Stage.of(keep("record recovery", record)),
+                Stage.of(record.keep("record recovery", cluster)),
                 findClients(),
                 stages.importAuthority(),
                 stages.issueCertificates(),
@@ -95,11 +94,6 @@ final class RestoreStages {
                 stages.writeUnits(),
                 stages.configureFirewalls(),
                 stages.writeProfiles());
-    }
-
-    private KeepRecord keep(String title, RecoveryRecord content) {
-        return new KeepRecord(
-                cluster.tools().here(), title, RecoveryRecord.file(cluster.home()), Optional.of(content.text()));
     }
 
     private Stage findClients() {
@@ -127,7 +121,7 @@ final class RestoreStages {
 
     private List<Stage> finish() {
         return List.of(
-                Stage.of(keep("record new cluster", record.afterVerification())),
+                Stage.of(record.afterVerification().keep("record new cluster", cluster)),
                 stages.installTools(),
                 Stage.parallel(staged, data -> new ClearRemains(data, record.verified())));
     }

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,12 +46,26 @@ class RecoveryRecordTest {
         assertThat(of(fresh)).isEqualTo(fresh);
     }
 
+    @Test
+    void aDamagedRecordIsIgnored() throws IOException {
+        keep("garbage\n".repeat(9));
+
+        assertThat(RecoveryRecord.read(new ClusterHome(directory))).isEmpty();
+    }
+
     private RecoveryRecord of(RecoveryRecord fresh) {
         return RecoveryRecord.of(new ClusterHome(directory), fresh);
     }
 
     private static RecoveryRecord fresh(Instant begun, String subject, String token) {
-        return new RecoveryRecord(begun, subject, "mark", token, false);
+        return new RecoveryRecord(
+                begun,
+                subject,
+                "mark",
+                token,
+                false,
+                new RecoveryRequest(
+                        Optional.of(Path.of("/a b\n+%.db")), Optional.empty(), 5, Set.of("etcd3", "etcd2")));
     }
 
     private void keep(String text) throws IOException {

@@ -69,11 +69,19 @@ class RestoreClusterTest {
         assertThat(restore.size()).isEqualTo(4096);
 
         KnownCluster cluster = restore.cluster();
-        String subject = "recover restore " + FILE + " 7 " + restore.recovery().commonTo(cluster.spec());
+        String subject = restore.subject() + " " + restore.recovery().commonTo(cluster.spec());
         Path record = RecoveryRecord.file(cluster.home());
         Files.createDirectories(record.resolveSibling(""));
         Files.writeString(
-                record, new RecoveryRecord(Clock.systemUTC().instant(), subject, "mark", "first", false).text());
+                record,
+                new RecoveryRecord(
+                                Clock.systemUTC().instant(),
+                                subject,
+                                "mark",
+                                "first",
+                                false,
+                                new RecoveryRequest(Optional.of(FILE), Optional.empty(), 0, Set.of()))
+                        .text());
 
         assertThat(restore.size()).isZero();
     }
