@@ -47,6 +47,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
         ClusterFeature clusters = new ClusterFeature(
                 shared,
                 snapshots::save,
+                snapshots::lastSaved,
                 new UpgradeFeature(shared, snapshots::save)::resume,
                 new AuthorityFeature(shared)::resume);
         Jobs jobs = new Jobs(shared::sessions, questions, clock);

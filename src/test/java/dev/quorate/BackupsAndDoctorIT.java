@@ -61,6 +61,7 @@ class BackupsAndDoctorIT {
         assertThat(fail("snapshot", "schedule", "--every=7m")).contains("divide an hour");
 
         succeed("snapshot", "schedule", "--member=etcd1", "--every=1d", "--keep=2", "--directory", BACKUPS);
+        assertThat(succeed("status")).containsPattern("schedule, checked \\w+ ago: ok; its last snapshot was \\w+ old");
         assertThat(hosts.run("etcd1", "systemctl", "is-active", SERVICE + ".timer"))
                 .startsWith("active");
         hosts.run(
@@ -73,6 +74,7 @@ class BackupsAndDoctorIT {
         Program.Result status = run("snapshot", "schedule", "status");
         assertThat(status.output()).containsPattern("etcd1, ok, \\d+s, 1d, 2, ").contains("etcd2, no schedule");
         assertThat(status.error().getFirst()).contains("etcd1: the timer is stopped");
+        assertThat(succeed("status", "-w", "json")).contains("\"result\":\"etcd1: the timer is stopped");
         assertThat(succeed("snapshot", "list", "etcd1:").lines())
                 .hasSize(2)
                 .allMatch(line -> line.contains(", prod, etcd1, "));
@@ -129,6 +131,7 @@ class BackupsAndDoctorIT {
                         "etcd2: it differs from the cluster file: /etc/systemd/system/etcd.service",
                         "etcd1: snapshot schedule: the last run failed: cannot save the snapshot: less than")
                 .doesNotContain("off.conf sets", "connect to etcd1", "no snapshot");
+        assertThat(run("status").output()).contains("etcd1: the last run failed");
     }
 
     @Test
@@ -205,6 +208,7 @@ class BackupsAndDoctorIT {
         succeed("cluster", "down", "--purge");
 
         assertThat(hosts.run("etcd2", "find", "/etc", "-name", SERVICE + "*")).isEmpty();
+        assertThat(home.resolve("clusters/prod/journal/schedule")).doesNotExist();
         assertThat(hosts.run("etcd2", "ls", "/var/backups/etcd/prod")).contains(".db\n");
     }
 

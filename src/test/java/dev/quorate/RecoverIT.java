@@ -261,7 +261,8 @@ class RecoverIT {
     @Order(6)
     void restoresTheNewestUndamagedSnapshotWithItsUsersOnANewHost() throws Exception {
         Path damaged = cluster.known().home().directory().resolve("snapshots/damaged.db");
-        type("snapshot save --user root:remembered");
+        assertThat(type("snapshot save --user root:remembered; status --user root:remembered"))
+                .containsPattern("last snapshot on this machine: \\w+ ago");
         Files.write(damaged, new byte[4096 + 32]);
         cluster.close();
         for (NodeSpec member : cluster.known().spec().members()) {

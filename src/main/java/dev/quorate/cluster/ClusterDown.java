@@ -14,13 +14,17 @@ import dev.quorate.plan.Stage;
 import dev.quorate.plan.StepOutcome;
 import dev.quorate.provision.node.JoiningMember;
 import dev.quorate.provision.node.NodeLayout;
+import dev.quorate.provision.step.host.KeepRecord;
 import dev.quorate.provision.step.member.RemoveMember;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.NodeSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Removes a cluster, or one of its members, from its hosts.
@@ -64,7 +68,18 @@ record ClusterDown(ClusterSpec spec, Optional<NodeSpec> member, boolean purge, C
         return Stage.sequence(
                 List.of(removeFromCluster(cluster)),
                 new RemovalStages(cluster, leaving, purge).stages(),
-                List.of(Stage.of(cluster.remember(staying(cluster))).onlyIf(allReached)));
+                List.of(
+                        Stage.of(cluster.remember(staying(cluster))).onlyIf(allReached),
+                        deleteRecords(cluster).onlyIf(allReached && member.isEmpty())));
+    }
+
+    /** They would be taken for those of the next cluster with this name. */
+    private static Stage deleteRecords(OperationContext cluster) {
+        List<Path> records = Stream.of(cluster.home().schedule(), cluster.home().recovery())
+                .filter(Files::exists)
+                .toList();
+        return Stage.oneByOne(
+                records, file -> new KeepRecord(cluster.tools().here(), "delete record", file, Optional.empty()));
     }
 
     /** A single member is removed from the membership first, if other members stay. */

@@ -8,23 +8,30 @@ import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
+import dev.quorate.operation.ClusterHome;
+import dev.quorate.operation.SeenSchedule;
 import dev.quorate.operation.SnapshotTaker;
 import dev.quorate.output.View;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
  * Commands for whole clusters: their files, their state, and changes to them.
  *
+ * @param lastSaved when the newest snapshot of a cluster on this machine was saved
  * @param versionChanges continues upgrades and downgrades
  * @param rotations continues the rotation of a CA
  */
 public record ClusterFeature(
         SharedServices shared,
         SnapshotTaker snapshots,
+        Function<String, Optional<Instant>> lastSaved,
         ChangeOrder.Handler versionChanges,
         ChangeOrder.Handler rotations)
         implements Feature {
@@ -33,7 +40,8 @@ public record ClusterFeature(
 
     @Override
     public List<CommandGroup> commands() {
-        ClusterStatus status = new ClusterStatus(shared.sessions(), shared.connections(), shared.clock());
+        ClusterStatus status =
+                new ClusterStatus(shared.sessions(), shared.connections(), shared.clock(), this::backups);
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
         MemberChanges changes =
                 new MemberChanges(choice, shared::operations, shared::passphrases, shared::clusterContexts, snapshots);
@@ -55,6 +63,13 @@ public record ClusterFeature(
                 new ResizeCommands(changes),
                 new RebuildCommands(changes),
                 new MigrateCommands(changes));
+    }
+
+    private KnownBackups backups(String cluster) {
+        return new KnownBackups(
+                lastSaved.apply(cluster),
+                SeenSchedule.of(new ClusterHome(shared.home().cluster(cluster))),
+                shared.clock().instant());
     }
 
     private CommandGroup adoptCommands() {

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Gathers what {@code status} shows. This usually takes no longer than the dial timeout, and never longer than the dial
@@ -36,11 +37,14 @@ public final class ClusterStatus {
     private final Sessions sessions;
     private final Connections connections;
     private final Clock clock;
+    private final Function<String, KnownBackups> backups;
 
-    public ClusterStatus(Sessions sessions, Connections connections, Clock clock) {
+    /** @param backups of a cluster, by its name */
+    ClusterStatus(Sessions sessions, Connections connections, Clock clock, Function<String, KnownBackups> backups) {
         this.sessions = sessions;
         this.connections = connections;
         this.clock = clock;
+        this.backups = backups;
     }
 
     /** Uses the session as later lines will see it, unless only this line has a login for the same cluster. */
@@ -78,7 +82,8 @@ public final class ClusterStatus {
                         days,
                         quotas(state, metrics),
                         unready(client, state, timeouts.dial()),
-                        uptimes(metrics));
+                        uptimes(metrics),
+                        cluster.map(backups).orElse(KnownBackups.NONE));
             }
         };
     }

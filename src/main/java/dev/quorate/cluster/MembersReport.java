@@ -28,7 +28,8 @@ record MembersReport(
         Map<Endpoint, Long> certificateDays,
         Map<Endpoint, Long> quotas,
         Map<Endpoint, String> unready,
-        Map<Endpoint, Duration> uptimes)
+        Map<Endpoint, Duration> uptimes,
+        KnownBackups backups)
         implements StatusReport {
 
     MembersReport {

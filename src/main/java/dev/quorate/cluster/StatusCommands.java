@@ -26,6 +26,8 @@ public final class StatusCommands implements CommandGroup {
                     One row for each member: role, version, database size and space in use, lag behind the leader, \
                     latency, alarms and days until its certificate expires. The lines below the table count the \
                     votes and say what to do next.
+                    It also shows the age of the last snapshot in the cluster's directory, and the snapshot schedule as \
+                    doctor or snapshot schedule status last found it: status itself does not use SSH.
 
                     The exit status is 0 if there is a quorum, 1 if there is none, 2 if no endpoint answers.\
                     """)

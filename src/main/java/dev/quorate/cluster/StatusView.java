@@ -12,6 +12,7 @@ import dev.quorate.output.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verdict) implements View {
 
@@ -27,6 +28,7 @@ record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verd
         ClusterVersions.worst(report.state()).ifPresent(text -> fields.put("advisory", text));
         StorageFormat.of(report.state()).target().ifPresent(target -> fields.put("downgrade_target", target));
         report.state().leader().ifPresent(leader -> fields.put("leader", leader.name()));
+        report.backups().putInto(fields);
         return fields.put("members", Tree.array(rows.stream().map(this::member).toList()))
                 .build();
     }
@@ -110,8 +112,10 @@ record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verd
     private String caption() {
         String space = space().map(text -> text + "\n").orElse("")
                 + ClusterVersions.worst(report.state()).map(text -> text + "\n").orElse("");
+        String backups =
+                report.backups().lines().stream().map(text -> text + "\n").collect(Collectors.joining());
         String next = verdict.next().isEmpty() ? "" : "\nnext: " + verdict.next();
-        return report.recentStarts().map(text -> text + "\n").orElse("") + space + verdict.text() + next;
+        return report.recentStarts().map(text -> text + "\n").orElse("") + space + backups + verdict.text() + next;
     }
 
     private Optional<String> space() {
@@ -135,6 +139,7 @@ record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verd
         table().writeFields(out);
         space().ifPresent(text -> out.line("\"space\" : " + GoText.quote(text)));
         ClusterVersions.worst(report.state()).ifPresent(text -> out.line("\"advisory\" : " + GoText.quote(text)));
+        report.backups().lines().forEach(text -> out.line("\"backup\" : " + GoText.quote(text)));
         out.line("\"verdict\" : " + GoText.quote(verdict.text()));
         out.line("\"next\" : " + GoText.quote(verdict.next()));
     }

@@ -7,6 +7,7 @@ import dev.quorate.operation.ClusterHosts;
 import dev.quorate.operation.HostReply;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
+import dev.quorate.operation.SeenSchedule;
 import dev.quorate.plan.StepOutcome;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.HostNeeds;
@@ -32,7 +33,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects what the checks need from the hosts of the session's cluster. Changes nothing. */
+/** Collects what the checks need from the hosts of the session's cluster. Changes nothing on them. */
 record HostExamination(
         Sessions sessions,
         ClusterChoice choice,
@@ -53,6 +54,10 @@ record HostExamination(
         }
         KnownCluster cluster = choice.current();
         List<HostReply<HostReading>> replies = HostReply.fromAll(hosts.get(), cluster, this::read);
+        SeenSchedule.keep(
+                cluster.home(),
+                replies.stream().map(reply -> reply.map(HostReading::schedule)).toList(),
+                clock.instant());
         Set<String> reached = replies.stream()
                 .filter(reply -> reply.value().isPresent())
                 .map(HostReply::member)

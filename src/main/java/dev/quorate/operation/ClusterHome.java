@@ -55,6 +55,11 @@ public record ClusterHome(Path directory) {
         return Files.exists(recovery()) && ClusterLock.holder(this).isEmpty();
     }
 
+    /** Records the {@link SeenSchedule}. */
+    public Path schedule() {
+        return directory.resolve("journal").resolve("schedule");
+    }
+
     /** The cluster file that the hosts matched last: where members were before the file was changed. */
     Path applied() {
         return directory.resolve("journal").resolve("applied.yaml");

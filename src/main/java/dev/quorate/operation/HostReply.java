@@ -8,6 +8,7 @@ import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.remote.ReadOnlyHost;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What the host of a member answered, or why it did not.
@@ -28,6 +29,11 @@ public record HostReply<T>(String member, Optional<T> value, Optional<Failure> f
                             cluster.layouts(member -> new ReadOnlyHost(open.of(member))),
                             layout -> from(layout, question));
         }
+    }
+
+    /** The reply with a part of its value. */
+    public <R> HostReply<R> map(Function<T, R> part) {
+        return new HostReply<>(member, value.map(part), failure);
     }
 
     private static <T> HostReply<T> from(NodeLayout layout, ParallelWork.Work<NodeLayout, T> question)

@@ -15,15 +15,18 @@ import dev.quorate.operation.HostReply;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationRunner;
 import dev.quorate.operation.PlanHash;
+import dev.quorate.operation.SeenSchedule;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.provision.schedule.ScheduleStatus;
 import dev.quorate.provision.schedule.SnapshotSchedule;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** {@code snapshot schedule}, with {@code status} and {@code remove}. */
-record ScheduleCommands(ClusterChoice choice, Supplier<OperationRunner> operations, Supplier<ClusterHosts> hosts)
+record ScheduleCommands(
+        ClusterChoice choice, Supplier<OperationRunner> operations, Supplier<ClusterHosts> hosts, Clock clock)
         implements CommandGroup {
 
     private static final Flag<List<String>> MEMBERS = Flag.repeated(
@@ -86,12 +89,21 @@ record ScheduleCommands(ClusterChoice choice, Supplier<OperationRunner> operatio
 
     private void change(Invocation line, KnownCluster cluster, Optional<SnapshotSchedule> schedule) throws Exception {
         operations.get().run(line, cluster, new ScheduleChange(cluster.members(line.get(MEMBERS)), schedule));
+        if (!line.dryRun()) {
+            askAndRecord(cluster);
+        }
     }
 
     private void status(Invocation line) throws InterruptedException {
-        SchedulesView view = new SchedulesView(HostReply.fromAll(hosts.get(), cluster(line), ScheduleStatus::of));
+        SchedulesView view = new SchedulesView(askAndRecord(cluster(line)));
         line.print(view);
         view.requireWorking();
+    }
+
+    private List<HostReply<Optional<ScheduleStatus>>> askAndRecord(KnownCluster cluster) throws InterruptedException {
+        List<HostReply<Optional<ScheduleStatus>>> replies = HostReply.fromAll(hosts.get(), cluster, ScheduleStatus::of);
+        SeenSchedule.keep(cluster.home(), replies, clock.instant());
+        return replies;
     }
 
     private KnownCluster cluster(Invocation line) {

@@ -12,10 +12,12 @@ import dev.quorate.undo.KeyRestore;
 import dev.quorate.undo.UndoJournal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Commands that save, read, compare and restore snapshots. */
 public record SnapshotFeature(SharedServices shared) implements Feature {
@@ -36,7 +38,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                 new SnapshotChangeCommands(
                         shared.connections(), new KeyRestore(shared.connections(), journal), folder()),
                 new SnapshotFolderCommands(locations(choice), new SnapshotCopier(shared.home()), shared.clock()),
-                new ScheduleCommands(choice, shared::operations, shared::clusterHosts));
+                new ScheduleCommands(choice, shared::operations, shared::clusterHosts, shared.clock()));
     }
 
     @Override
@@ -51,15 +53,25 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
 
     /** The newest undamaged snapshot of {@code cluster} on this machine. */
     public Optional<LastSnapshot> last(String cluster) {
-        Path folder = shared.home().cluster(cluster).resolve("snapshots");
-        if (!Files.isDirectory(folder)) {
-            return Optional.empty();
-        }
-        List<KeptSnapshot> snapshots = new LocalStorage(folder).snapshots();
-        return snapshots.stream()
-                .sorted(KeptSnapshot.NEWEST_FIRST)
+        return newestFirst(cluster)
                 .flatMap(snapshot -> ifUndamaged(snapshot).stream())
                 .findFirst();
+    }
+
+    /** When the newest snapshot of {@code cluster} on this machine was saved. It is not verified; empty if none can be read. */
+    public Optional<Instant> lastSaved(String cluster) {
+        try {
+            return newestFirst(cluster).findFirst().map(KeptSnapshot::saved);
+        } catch (OperatorException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Stream<KeptSnapshot> newestFirst(String cluster) {
+        Path folder = shared.home().cluster(cluster).resolve("snapshots");
+        return Files.isDirectory(folder)
+                ? new LocalStorage(folder).snapshots().stream().sorted(KeptSnapshot.NEWEST_FIRST)
+                : Stream.empty();
     }
 
     private SnapshotLocations locations(ClusterChoice choice) {

@@ -86,7 +86,8 @@ class StatusViewsTest {
                 new Endpoint(C),
                 Duration.ofMinutes(12));
 
-        assertThat(new MembersReport(Optional.empty(), state, Map.of(), Map.of(), Map.of(), uptimes).recentStarts())
+        assertThat(new MembersReport(Optional.empty(), state, Map.of(), Map.of(), Map.of(), uptimes, KnownBackups.NONE)
+                        .recentStarts())
                 .contains("started: etcd3 12 min ago; etcd1 just now");
     }
 
@@ -115,7 +116,8 @@ class StatusViewsTest {
                         Map.of(new Endpoint(A), 89L, new Endpoint(B), -1L),
                         quotas,
                         unready,
-                        Map.of());
+                        Map.of(),
+                        KnownBackups.NONE);
         };
         ViewGolden.of(StatusViewsTest.class).check(name, report.view());
     }
