@@ -2,7 +2,10 @@ package dev.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.concurrent.ParallelWork;
+import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.EtcdClient;
+import dev.quorate.etcd.PutRequest;
 import dev.quorate.output.Quoting;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.pki.store.StoreRenewals;
@@ -18,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -68,6 +72,20 @@ class RecoverIT {
         type(advice("healthy") + " --yes");
 
         assertThat(cluster.missing(List.of("/my app/0", "/my app/11", "later"))).isEmpty();
+    }
+
+    @Test
+    @Order(2)
+    void saysHowFarBackItHasSearchedForDeletions() throws Exception {
+        String limit = "in the last 1000 revisions only";
+        assertThat(type("recover")).doesNotContain(limit);
+
+        try (EtcdClient client = cluster.connect()) {
+            new ParallelWork(32)
+                    .all(Collections.nCopies(1010, PutRequest.of(Bytes.of("busy"), Bytes.of("1"))), client.keys()::put);
+        }
+
+        assertThat(type("recover")).contains(limit);
     }
 
     @Test

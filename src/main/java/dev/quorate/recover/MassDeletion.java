@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 record MassDeletion(long revision, int keys, Bytes prefix) {
     private static final int MANY = 10;
 
-    /** In revisions. etcd sends the past events of up to 1,000 in one answer. */
+    /** In revisions. etcd sends the past events of up to 1,000 in one answer. It loads all values since the start of a watch into
+     * memory, so a longer search could harm the cluster. */
     private static final long LOOK_BACK = 1000;
 
     /** Each takes two requests that count keys. */
@@ -40,16 +41,34 @@ record MassDeletion(long revision, int keys, Bytes prefix) {
 
     private static final int MOST_QUESTIONS = 12;
 
+    /**
+     * The result of a search.
+     *
+     * @param partial whether etcd may have history that was not searched
+     */
+    record Search(Optional<MassDeletion> found, boolean partial) {
+        static final Search NONE = new Search(Optional.empty(), false);
+
+        Stream<String> lines() {
+            String limit =
+                    "mass deletions were searched for in the last %d revisions only; for older ones: kv diff --rev REVISION PREFIX"
+                            .formatted(LOOK_BACK);
+            return Stream.concat(
+                    found.map(MassDeletion::text).stream(), Stream.of(limit).filter(_ -> partial));
+        }
+    }
+
     /** The latest one around {@code revision} after which no keys with its prefix have been created. */
-    static Optional<MassDeletion> before(long revision, EtcdClient client) throws InterruptedException {
+    static Search before(long revision, EtcdClient client) throws InterruptedException {
         Optional<WatchResponse> answer = from(Math.max(1, revision - LOOK_BACK + 1), client);
         long compacted = answer.map(WatchResponse::compactRevision).orElse(0L);
-        return (compacted > 0 ? from(compacted + 1, client) : answer)
+        Optional<MassDeletion> latest = (compacted > 0 ? from(compacted + 1, client) : answer)
                 .stream()
                         .flatMap(deletions -> latestFirst(deletions.events()))
                         .limit(MOST_CHECKED)
                         .filter(found -> count(client, found.prefix, 0) <= count(client, found.prefix, found.revision))
                         .findFirst();
+        return new Search(latest, compacted == 0 && revision > LOOK_BACK);
     }
 
     private static long count(EtcdClient client, Bytes prefix, long revision) {

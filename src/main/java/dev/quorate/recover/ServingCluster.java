@@ -202,12 +202,12 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
     }
 
     private Assessment healthy() {
-        Optional<MassDeletion> deletion = evidence.serving().deletion();
+        MassDeletion.Search deletion = evidence.serving().deletion();
         return assessment(
                 ClusterCondition.HEALTHY,
-                Stream.concat(deletion.map(MassDeletion::text).stream(), slowDisks())
-                        .toList(),
-                deletion.map(found -> found.undo(evidence.context())).stream().toList());
+                Stream.concat(deletion.lines(), slowDisks()).toList(),
+                deletion.found().map(found -> found.undo(evidence.context())).stream()
+                        .toList());
     }
 
     private Stream<String> slowDisks() {

@@ -30,9 +30,9 @@ import java.util.stream.Stream;
  * @param syncs the mean time that each member takes to sync its log, in seconds, by its name
  */
 record ServingEvidence(
-        Optional<Failure> refusal, MemberHashes hashes, Map<String, Double> syncs, Optional<MassDeletion> deletion) {
+        Optional<Failure> refusal, MemberHashes hashes, Map<String, Double> syncs, MassDeletion.Search deletion) {
     static final ServingEvidence NONE =
-            new ServingEvidence(Optional.empty(), MemberHashes.NONE, Map.of(), Optional.empty());
+            new ServingEvidence(Optional.empty(), MemberHashes.NONE, Map.of(), MassDeletion.Search.NONE);
 
     /** Seconds for a sync of the log: as long as etcd's default interval between heartbeats. */
     static final double SLOW_SYNC = 0.1;
@@ -48,7 +48,7 @@ record ServingEvidence(
         Optional<Failure> refusal = refusal(client, settings);
         List<Metrics> before = metrics(client, state, deadline);
         MemberHashes hashes = MemberHashes.of(client, state.members(), deadline);
-        Optional<MassDeletion> deletion = refusal.isPresent() ? Optional.empty() : deletion(client, state);
+        MassDeletion.Search deletion = refusal.isPresent() ? MassDeletion.Search.NONE : deletion(client, state);
         List<Metrics> after;
         int periods = 0;
         do {
@@ -99,13 +99,13 @@ record ServingEvidence(
                 .toList();
     }
 
-    private static Optional<MassDeletion> deletion(EtcdClient client, ClusterState state) throws InterruptedException {
+    private static MassDeletion.Search deletion(EtcdClient client, ClusterState state) throws InterruptedException {
         long revision =
                 state.members().getFirst().status().orElseThrow().header().revision();
         try {
             return MassDeletion.before(revision, client);
         } catch (OperatorException e) {
-            return Optional.empty(); // the user may not read all keys
+            return MassDeletion.Search.NONE; // the user may not read all keys
         }
     }
 

@@ -129,7 +129,8 @@ final class BrokenCluster {
         Map<Endpoint, Integer> byEndpoint = new HashMap<>();
         hashes.forEach(
                 (name, hash) -> byEndpoint.put(new Endpoint(name.replace("etcd", "https://10.0.0.") + ":2379"), hash));
-        serving = new ServingEvidence(Optional.empty(), new MemberHashes(100, byEndpoint), syncs, Optional.empty());
+        serving = new ServingEvidence(
+                Optional.empty(), new MemberHashes(100, byEndpoint), syncs, MassDeletion.Search.NONE);
         return this;
     }
 
