@@ -3,7 +3,6 @@ package dev.quorate.shell.terminal;
 import dev.quorate.command.TerminalMode;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
-import dev.quorate.output.Folding;
 import dev.quorate.output.LiveScreen;
 import dev.quorate.output.Pager;
 import dev.quorate.output.Surface;
@@ -121,7 +120,7 @@ final class LineStreams implements OperatorTerminal {
                 new TerminalInput(questions, look.choose("… ", "> ")),
                 output,
                 this::talk,
-                Surface.terminal(width()),
+                Surface.terminal(TerminalText.width(terminal)),
                 asking,
                 this);
     }
@@ -135,10 +134,6 @@ final class LineStreams implements OperatorTerminal {
         Optional<LiveScreen> opened = TerminalScreen.open(terminal, look);
         screen = opened.orElse(null);
         return opened;
-    }
-
-    private int width() {
-        return terminal.getColumns() > 0 ? terminal.getColumns() : 80;
     }
 
     /** Stops the output of data. Messages are still shown. */
@@ -159,9 +154,7 @@ final class LineStreams implements OperatorTerminal {
     private void talk(String text) {
         waiting.end();
         if (!cutOff) {
-            text.lines()
-                    .flatMap(line -> Folding.fold(line, width()).stream())
-                    .forEach(line -> TerminalText.line(terminal, line));
+            text.lines().forEach(line -> TerminalText.line(terminal, line));
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.quorate.shell.terminal;
 
+import dev.quorate.output.Folding;
 import dev.quorate.output.Visible;
 import java.io.PrintWriter;
+import java.util.stream.Collectors;
 import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp.Capability;
 
@@ -10,10 +12,20 @@ final class TerminalText {
 
     private TerminalText() {}
 
+    /** In columns; 80 if the terminal does not say. */
+    static int width(Terminal terminal) {
+        return terminal.getColumns() > 0 ? terminal.getColumns() : 80;
+    }
+
+    /** Writes {@code text}, wrapped between words. */
     static void line(Terminal terminal, String text) {
+        String wrapped = Visible.text(text)
+                .lines()
+                .flatMap(line -> Folding.fold(line, width(terminal)).stream())
+                .collect(Collectors.joining("\n"));
         PrintWriter writer = terminal.writer();
         synchronized (terminal) {
-            writer.print(Visible.text(text) + "\n");
+            writer.print(wrapped + "\n");
             writer.flush();
         }
     }

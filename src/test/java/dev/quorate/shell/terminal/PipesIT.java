@@ -24,6 +24,11 @@ class PipesIT extends SharedConsole {
     }
 
     @Test
+    void wrapsTheErrorOfALineThatCannotBeParsedBetweenWords() throws Exception {
+        assertThat(output("echo abc 2> errors")).contains("redirection is not\nsupported here");
+    }
+
+    @Test
     void showsAFilteredTable() throws Exception {
         assertThat(output("numbers | where last>8 | sort number desc | head 1"))
                 .contains("LAST DIGIT", "no99")
