@@ -59,6 +59,12 @@ class EveryTest {
     }
 
     @Test
+    void refusesToRepeatWithoutAPause() {
+        assertThat(program.run("every", "--count", "1", "0s", "quorum", "table").error())
+                .anyMatch(message -> message.contains("must be more than 0"));
+    }
+
+    @Test
     void isCheckedBeforeAScriptRuns() {
         Program.Result result = program.runWith("help\nevery 1s put a b\n");
 

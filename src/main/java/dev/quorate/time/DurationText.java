@@ -21,7 +21,8 @@ public final class DurationText {
 
     /** {@code 30d} for whole days, otherwise as in {@code 36h} or {@code 1h30m}. */
     public static String text(Duration length) {
-        return length.equals(Duration.ofDays(length.toDays())) ? length.toDays() + "d" : GoDuration.brief(length);
+        boolean wholeDays = !length.isZero() && length.equals(Duration.ofDays(length.toDays()));
+        return wholeDays ? length.toDays() + "d" : GoDuration.brief(length);
     }
 
     /** Seconds with one decimal, for a time that was measured: {@code 2.5 s}. */

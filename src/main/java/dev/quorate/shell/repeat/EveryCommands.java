@@ -1,11 +1,13 @@
 package dev.quorate.shell.repeat;
 
 import dev.quorate.command.Argument;
+import dev.quorate.command.BadValueException;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CommandSpec;
 import dev.quorate.command.ConsoleFlags;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
+import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.output.LiveScreen;
 import dev.quorate.shell.line.Binder;
@@ -20,8 +22,8 @@ import java.util.function.Supplier;
 /** The command {@code every}. */
 public final class EveryCommands implements CommandGroup {
 
-    private static final Argument<Duration> INTERVAL =
-            Argument.required("interval", ValueTypes.DURATION, "time between two runs: 2s, 1m");
+    private static final Argument<Duration> INTERVAL = Argument.required(
+            "interval", ValueType.of("duration", EveryCommands::interval), "time between two runs: 2s, 1m");
     private static final Argument<List<String>> LINE =
             Argument.line("line", "any line that only reads, with its options");
     private static final Flag<Optional<Integer>> COUNT = Flag.optional(
@@ -100,5 +102,13 @@ public final class EveryCommands implements CommandGroup {
         } else {
             new PrintedRepetition(repeated, interval, clock).run(count, line::note);
         }
+    }
+
+    private static Duration interval(String word) throws BadValueException {
+        Duration interval = ValueTypes.DURATION.parse(word);
+        if (!interval.isPositive()) {
+            throw new BadValueException("must be more than 0");
+        }
+        return interval;
     }
 }
