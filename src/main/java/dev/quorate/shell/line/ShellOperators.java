@@ -83,6 +83,9 @@ final class ShellOperators {
         if (operator.equals("&&")) {
             return "write ; instead: the first line that fails ends the rest; as data, quote it: '&&'";
         }
+        if (operator.equals("<")) {
+            return "put reads a value with --from-file FILE; as data, quote it: '<'";
+        }
         if (operator.startsWith("2>")) {
             return "leave it out: errors and notes are shown at the terminal; as data, quote it: '" + operator + "'";
         }

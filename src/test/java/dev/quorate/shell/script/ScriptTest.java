@@ -183,7 +183,7 @@ class ScriptTest {
                 .containsExactly(
                         file
                                 + ":2:7: \"<\" outside quotes is a shell operator: redirection is not supported here"
-                                + " (as data, quote it: '<')",
+                                + " (put reads a value with --from-file FILE; as data, quote it: '<')",
                         file
                                 + ":3:7: \"2>&1\" outside quotes is a shell operator: redirection is not supported"
                                 + " here (leave it out: errors and notes are shown at the terminal; as data, quote it: '2>&1')",
