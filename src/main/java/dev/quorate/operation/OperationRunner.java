@@ -140,6 +140,7 @@ public final class OperationRunner {
         PlanReport found = preview(cluster, operation);
         Optional<PlanHash> hash = Agreement.of(line, cluster, operation).hash(found);
         line.print(PlanView.of(found, cluster.spec(), whole).with(hash));
+        hash.ifPresent(_ -> line.note("--approve is a flag of '" + operation.name() + "'"));
         found.requireClearAsShown();
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a plan would do, step by step. Targets that could not be inspected come first, as they may be the cause of the
@@ -68,10 +69,17 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole, Optiona
     @Override
     public Table table() {
         return Table.leftAligned(
-                COLUMNS,
+                Stream.concat(COLUMNS.stream(), hash.stream().map(_ -> "plan hash"))
+                        .toList(),
                 rows().stream()
-                        .map(row ->
-                                List.of(row.step(), row.target(), row.state().word(), row.why()))
+                        .map(row -> Stream.concat(
+                                        Stream.of(
+                                                row.step(),
+                                                row.target(),
+                                                row.state().word(),
+                                                row.why()),
+                                        hash.stream().map(PlanHash::text))
+                                .toList())
                         .toList());
     }
 

@@ -37,6 +37,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class OperationRunnerTest {
 
@@ -297,6 +299,19 @@ class OperationRunnerTest {
         runner().show(line, cluster, new RaiseFlag(true), true);
 
         assertThat(PlanHashes.in(line.written())).isEqualTo(hashOf(new RaiseFlag(true)));
+        assertThat(line.notes()).containsExactly("--approve is a flag of 'cluster flag'");
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = OutputFormat.class,
+            names = {"TABLE", "JSON", "YAML", "FIELDS"})
+    void aDryRunHasTheHashInOtherFormatsToo(OutputFormat format) throws Exception {
+        FakeInvocation line = new FakeInvocation(line(), format).asDryRun();
+
+        runner().run(line, cluster, new RaiseFlag(true));
+
+        assertThat(line.written()).contains(hashOf(new RaiseFlag(true)));
     }
 
     private String hashOf(ClusterOperation operation) throws Exception {

@@ -75,7 +75,7 @@ class RestartMemberTest {
         assertThat(step.inspect())
                 .isEqualTo(StepState.needed(
                         "its unit changed (meanwhile 2 of 3 voters, 2 needed)",
-                        List.of("move-leader etcd3", "restart etcd")));
+                        List.of(Change.varying("move-leader etcd3", "move-leader"), Change.of("restart etcd"))));
         step.apply();
 
         assertThat(cluster.changes()).containsExactly("move-leader 3");
