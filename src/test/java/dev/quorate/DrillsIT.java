@@ -96,12 +96,13 @@ class DrillsIT {
                 .pid();
         try (var _ = operator.clients().writer();
                 var _ = new SlowDisk(pid, "500ms")) {
-            String assessment = operator.attempt("recover").output();
+            String assessment = operator.attempt("recover --dial-timeout 10s").output();
 
             assertThat(assessment).contains("the disk of the leader is slow", "the leader " + slow + " takes");
             operator.run(assessment.replaceFirst("(?s).*\ndo: (move-leader [^\n]+).*", "$1 --yes"));
             assertThat(operator.clients().leader()).isNotEqualTo(slow);
-            assertThat(operator.run("recover").output()).contains("lab: healthy", "the disk of " + slow + " is slow");
+            assertThat(operator.run("recover --dial-timeout 10s").output())
+                    .contains("lab: healthy", "the disk of " + slow + " is slow");
         }
     }
 

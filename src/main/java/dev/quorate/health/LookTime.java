@@ -13,6 +13,10 @@ import java.time.Duration;
  */
 public record LookTime(Duration silent, Duration listening, Duration whole) {
 
+    /** Allows more time for members that accept connections, so that a busy member does not count as one that is down. */
+    public static final LookTime PATIENT =
+            new LookTime(Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(10));
+
     /** The same time for all three. */
     public static LookTime of(Duration deadline) {
         return new LookTime(deadline, deadline, deadline);

@@ -7,18 +7,16 @@ import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
+import dev.quorate.health.LookTime;
 import dev.quorate.health.MemberState;
 import dev.quorate.health.ProbeResult;
 import dev.quorate.session.Connections;
-import java.time.Duration;
 
 /**
  * Transfers leadership to another member. Only the leader can do this, so it is found first, whatever endpoints the session
  * has.
  */
 final class LeaderMove {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final Connections connections;
 
@@ -28,7 +26,7 @@ final class LeaderMove {
 
     LeaderMovedView to(long target) throws InterruptedException {
         EtcdClient client = connections.client();
-        MemberState leader = leader(ClusterProbe.look(client, PATIENCE));
+        MemberState leader = leader(ClusterProbe.look(client, LookTime.PATIENT));
         Endpoint endpoint = leader.endpoint().orElseThrow(LeaderMove::noLeader);
         ResponseHeader header = client.maintenance().moveLeader(endpoint, target);
         return new LeaderMovedView(leader.member().id(), target, header);

@@ -13,7 +13,6 @@ import dev.quorate.health.ClusterState;
 import dev.quorate.health.LookTime;
 import dev.quorate.health.MemberState;
 import dev.quorate.session.Connections;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -21,13 +20,6 @@ import java.util.Optional;
  * behaviour of etcdctl and the checks of etcd itself, plus the checks here that etcd lacks.
  */
 final class VoteGuard {
-
-    /**
-     * Allows more time for members that accept connections, so that a busy member does not count as one that does not
-     * respond.
-     */
-    private static final LookTime PATIENCE =
-            new LookTime(Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(10));
 
     private final Connections connections;
 
@@ -166,7 +158,7 @@ final class VoteGuard {
     }
 
     private Optional<ClusterState> looked() throws InterruptedException {
-        if (ClusterProbe.look(connections.client(), PATIENCE) instanceof ClusterState state
+        if (ClusterProbe.look(connections.client(), LookTime.PATIENT) instanceof ClusterState state
                 && state.refusal().isEmpty()) {
             return Optional.of(state);
         }
