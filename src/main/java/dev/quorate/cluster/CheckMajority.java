@@ -35,7 +35,7 @@ record CheckMajority(String member, RunningCluster others) implements CheckStep 
     public StepState inspect() throws InterruptedException {
         var patient = new EtcdSettings.Timeouts(others.settings().timeouts().dial(), TO_HASH);
         try (EtcdClient client = others.clients().connect(others.settings().withTimeouts(patient))) {
-            ClusterState all = RunningCluster.look(client);
+            ClusterState all = others.afterElection(client);
             List<MemberState> voters = all.members().stream()
                     .filter(each -> each.votes() && !each.name().equals(member))
                     .toList();

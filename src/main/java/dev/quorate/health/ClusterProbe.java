@@ -14,6 +14,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import dev.quorate.time.FairStopwatch;
+import dev.quorate.time.Sleeper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,6 +47,9 @@ public final class ClusterProbe {
      */
     private static final EtcdVersion FIRST_THAT_ASKS = new EtcdVersion(3, 5, 0);
 
+    /** With etcd's default timeout, a round takes up to 2 s, and a second one is needed if the votes are split. */
+    private static final Duration LONGEST_ELECTION = Duration.ofSeconds(5);
+
     private final EtcdClient client;
     private final LookTime time;
     private final FairStopwatch watch = FairStopwatch.start();
@@ -65,6 +69,20 @@ public final class ClusterProbe {
         Observations.Question<ProbeResult> probe = () -> new ClusterProbe(client, time).look();
         Optional<Observations> seen = client.observations();
         return seen.isPresent() ? seen.get().once(time, ProbeResult.class, probe) : probe.ask();
+    }
+
+    /** Like {@link #look}, but gives members up to five seconds to end an election, which is not a fault. */
+    public static ProbeResult afterElection(EtcdClient client, LookTime time, Sleeper sleeper)
+            throws InterruptedException {
+        long start = System.nanoTime();
+        ProbeResult found = look(client, time);
+        while (found instanceof ClusterState state
+                && state.electing()
+                && System.nanoTime() - start < LONGEST_ELECTION.toNanos()) {
+            sleeper.sleep(LONGEST_ELECTION.dividedBy(20));
+            found = new ClusterProbe(client, time).look();
+        }
+        return found;
     }
 
     /**

@@ -53,6 +53,14 @@ public record ClusterState(long clusterId, List<MemberState> members, Optional<B
         return votes().present() || decides.orElse(false);
     }
 
+    /** Whether enough voters answer for a quorum, but too few of them know a leader. */
+    public boolean electing() {
+        long answering = members.stream()
+                .filter(member -> member.votes() && member.status().isPresent())
+                .count();
+        return !votes().present() && answering >= votes().needed();
+    }
+
     /** The leader, as it reports itself or, if it does not answer, as other members report it. */
     public Optional<MemberState> leader() {
         return members.stream()

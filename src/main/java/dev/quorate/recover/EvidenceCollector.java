@@ -22,6 +22,7 @@ import dev.quorate.recover.plan.UnfinishedRecovery;
 import dev.quorate.remote.ReadOnlyHost;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
+import dev.quorate.time.Sleeper;
 import dev.quorate.x509.CertificateChain;
 import dev.quorate.x509.PemFiles;
 import java.nio.file.Files;
@@ -279,7 +280,7 @@ final class EvidenceCollector {
         ExecutorService thread = Daemons.perTask("endpoints");
         try {
             Future<List<EndpointEvidence>> each = thread.submit(() -> each(client, timeouts));
-            ProbeResult together = ClusterProbe.look(client, LookTime.within(timeouts));
+            ProbeResult together = ClusterProbe.afterElection(client, LookTime.within(timeouts), Sleeper.real());
             ServingEvidence serving = together instanceof ClusterState state
                             && state.quorum()
                             && state.members().stream().allMatch(MemberState::healthy)

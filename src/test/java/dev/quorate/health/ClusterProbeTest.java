@@ -9,7 +9,10 @@ import dev.quorate.etcd.KeptClients;
 import dev.quorate.etcd.Quorum;
 import dev.quorate.session.Reply;
 import dev.quorate.testing.FakeCluster;
+import dev.quorate.time.Sleeper;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +36,27 @@ class ClusterProbeTest {
         assertThat(state.leader()).map(MemberState::name).contains("b");
         assertThat(state.raftIndex()).hasValue(100);
         assertThat(state.decides()).isEmpty();
+    }
+
+    @Test
+    void waitsForTheEndOfAnElection() throws Exception {
+        FakeCluster cluster =
+                three("http://a:2379").answering("http://a:2379", 1, 0, 90).answering("http://b:2379", 2, 3, 90);
+        Sleeper election = _ -> cluster.answering("http://a:2379", 1, 1, 91).answering("http://b:2379", 2, 1, 91);
+
+        var state = (ClusterState) ClusterProbe.afterElection(cluster, LookTime.of(SOON), election);
+
+        assertThat(state.votes()).isEqualTo(new Quorum(3, 2));
+    }
+
+    @Test
+    void waitsForNoElectionThatTooFewMembersCouldWin() throws Exception {
+        FakeCluster cluster = three("http://a:2379").answering("http://a:2379", 1, 0, 90);
+        List<Duration> waited = new ArrayList<>();
+
+        ClusterProbe.afterElection(cluster, LookTime.of(SOON), waited::add);
+
+        assertThat(waited).isEmpty();
     }
 
     @Test

@@ -11,12 +11,16 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.failure.Refusal;
 import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
+import dev.quorate.health.LookTime;
 import dev.quorate.health.ProbeResult;
+import dev.quorate.session.EndpointQuery;
 import dev.quorate.time.Polling;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A cluster that keeps serving while its members are changed one by one.
@@ -29,6 +33,8 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
 
     /** Members that have not answered within this time are reported as unreachable. */
     public static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
+
+    private static final Duration TO_APPLY = Duration.ofSeconds(2);
 
     public RunningCluster with(Polling newPatience) {
         return new RunningCluster(name, clients, settings, newPatience);
@@ -46,6 +52,19 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
         if (!patience.until(() -> isLed(client) && isTaken(change))) {
             change.run();
         }
+    }
+
+    /**
+     * Waits a moment until every endpoint that answers lists the members as {@code changed} expects. etcd acknowledges a change
+     * when the member asked has applied it, and the next question may reach another one.
+     */
+    public void awaitKnown(EtcdClient client, Predicate<List<Member>> changed) throws InterruptedException {
+        Function<Endpoint, List<Member>> list =
+                endpoint -> client.at(endpoint).membership().list(false).members();
+        new Polling(patience.pause(), TO_APPLY, TO_APPLY.dividedBy(10))
+                .until(() -> EndpointQuery.ask(client.endpoints(), TO_APPLY, list).stream()
+                        .flatMap(reply -> reply.value().stream())
+                        .allMatch(changed));
     }
 
     /** The members as the leader knows them or, during an election, as the member asked does. */
@@ -93,7 +112,16 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
      * @throws OperatorException if no member reports the state of the cluster
      */
     public static ClusterState look(EtcdClient client) throws InterruptedException {
-        return switch (ClusterProbe.look(client, LONGEST_LOOK)) {
+        return told(ClusterProbe.look(client, LONGEST_LOOK));
+    }
+
+    /** Like {@link #look(EtcdClient)}, but waits some seconds if the members are electing a leader. */
+    public ClusterState afterElection(EtcdClient client) throws InterruptedException {
+        return told(ClusterProbe.afterElection(client, LookTime.of(LONGEST_LOOK), patience.pause()));
+    }
+
+    private static ClusterState told(ProbeResult result) {
+        return switch (result) {
             case ClusterState state -> state;
             case ProbeResult.Nothing nothing -> throw nobodyTells(nothing);
         };

@@ -133,6 +133,7 @@ public record AddMember(JoiningMember newcomer, RunningCluster cluster, boolean 
         PeerUrls urls = PeerUrls.of(newcomer.peerUrls());
         try (EtcdClient client = cluster.connect()) {
             cluster.change(client, () -> client.membership().add(urls, newcomer.learns()));
+            cluster.awaitKnown(client, members -> newcomer.among(members).isPresent());
         }
     }
 }

@@ -98,6 +98,9 @@ public final class PromoteMember implements Step {
                         "look at its log: host logs --hosts "
                                 + newcomer.node().host().name());
             }
+            cluster.awaitKnown(
+                    client,
+                    members -> newcomer.among(members).filter(Member::learner).isEmpty());
         }
     }
 

@@ -124,6 +124,15 @@ class JoiningTest {
     }
 
     @Test
+    void waitsUntilTheMembersThatAnswerKnowOfAChange() throws Exception {
+        Polling patience = new Polling(_ -> cluster.unstarted(4, PEER, true), Duration.ZERO, Duration.ZERO);
+
+        LivingMembers.living(cluster).with(patience).awaitKnown(cluster, members -> members.size() == 4);
+
+        assertThat(cluster.membership().list(false).members()).hasSize(4);
+    }
+
+    @Test
     void oneLearnerAtATime() throws Exception {
         cluster.startedLearner(5, "etcd5", "https://10.0.0.5:2380");
 
