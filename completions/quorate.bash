@@ -361,8 +361,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
         ;;
     'recover force-new-cluster')
-        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve --in-place)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--in-place=live' '1=live')
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve --from --in-place)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--from=live' '--in-place=live' '1=live')
         ;;
     'recover auth')
         flags=(--file --passphrase-file --passphrase-env --new-password-file --new-password-env --approve)

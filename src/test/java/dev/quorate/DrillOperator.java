@@ -61,10 +61,7 @@ final class DrillOperator {
         this.home = home;
         this.cluster = cluster;
         this.addresses = addresses;
-        this.program = new Program(home).with("NEW_PASSWORD", PASSWORD);
-        for (String variable : List.of("HOME", "PATH", "QUORATE_CACHE")) {
-            Optional.ofNullable(System.getenv(variable)).ifPresent(value -> program.with(variable, value));
-        }
+        this.program = new Program(home).with("NEW_PASSWORD", PASSWORD).findingEtcd();
     }
 
     /** Builds the cluster on the first three hosts. {@code settings} are lines of its file. */

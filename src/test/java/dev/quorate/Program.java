@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -57,6 +58,14 @@ final class Program {
 
     Program with(String variable, String value) {
         environment.put(variable, value);
+        return this;
+    }
+
+    /** With the variables by which it finds etcd. */
+    Program findingEtcd() {
+        for (String variable : List.of("HOME", "PATH", "QUORATE_CACHE")) {
+            Optional.ofNullable(System.getenv(variable)).ifPresent(value -> with(variable, value));
+        }
         return this;
     }
 

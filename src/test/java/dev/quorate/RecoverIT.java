@@ -23,7 +23,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -121,6 +120,8 @@ class RecoverIT {
         "recover restore etcd1:/a.db, fetch it first",
         "snapshot list pom.xml, is a file",
         "recover restore a.db --bump-revision=-5, must be from 0",
+        "recover force-new-cluster --from etcd1 --without etcd1, remove it from --without",
+        "recover force-new-cluster --from etcd1 --in-place etcd1, exclude each other",
         "runbook quorum, quorum-lost"
     })
     void saysWhatToTypeInstead(String line, String hint) {
@@ -330,10 +331,6 @@ class RecoverIT {
     }
 
     private static Program console() {
-        Program program = new Program(home).with("NEW", "remembered");
-        for (String variable : List.of("HOME", "PATH", "QUORATE_CACHE")) {
-            Optional.ofNullable(System.getenv(variable)).ifPresent(value -> program.with(variable, value));
-        }
-        return program;
+        return new Program(home).with("NEW", "remembered").findingEtcd();
     }
 }

@@ -17,6 +17,7 @@ import dev.quorate.operation.ClusterHosts;
 import dev.quorate.operation.JoinedMembers;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.RandomToken;
+import dev.quorate.operation.RevisionRecord;
 import dev.quorate.passphrase.SudoFlags;
 import dev.quorate.provision.found.Adoption;
 import dev.quorate.session.Connections;
@@ -132,6 +133,7 @@ public final class AdoptCommands implements CommandGroup {
     private void remember(ClusterSpec spec) {
         ClusterHome kept = new ClusterHome(home.cluster(spec.name()));
         JoinedMembers.keep(kept, spec);
+        RevisionRecord.write(kept, 0);
         ClusterFile.write(kept.adopted(), spec.name() + "\n", true);
         if (Files.exists(kept.file())) {
             KnownCluster.of(ClusterFile.read(kept.file()), home).recordApplied();

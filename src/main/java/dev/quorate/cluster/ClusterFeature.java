@@ -40,8 +40,8 @@ public record ClusterFeature(
 
     @Override
     public List<CommandGroup> commands() {
-        ClusterStatus status =
-                new ClusterStatus(shared.sessions(), shared.connections(), shared.clock(), this::backups);
+        ClusterStatus status = new ClusterStatus(
+                shared.sessions(), shared.connections(), shared.clock(), this::backups, shared.sizes());
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
         MemberChanges changes =
                 new MemberChanges(choice, shared::operations, shared::passphrases, shared::clusterContexts, snapshots);

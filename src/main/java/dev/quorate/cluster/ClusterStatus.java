@@ -12,6 +12,7 @@ import dev.quorate.health.MemberQuotas;
 import dev.quorate.health.MemberState;
 import dev.quorate.health.Metrics;
 import dev.quorate.health.ProbeResult;
+import dev.quorate.health.SizeLog;
 import dev.quorate.session.Connections;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
@@ -38,13 +39,20 @@ public final class ClusterStatus {
     private final Connections connections;
     private final Clock clock;
     private final Function<String, KnownBackups> backups;
+    private final SizeLog sizes;
 
     /** @param backups of a cluster, by its name */
-    ClusterStatus(Sessions sessions, Connections connections, Clock clock, Function<String, KnownBackups> backups) {
+    ClusterStatus(
+            Sessions sessions,
+            Connections connections,
+            Clock clock,
+            Function<String, KnownBackups> backups,
+            SizeLog sizes) {
         this.sessions = sessions;
         this.connections = connections;
         this.clock = clock;
         this.backups = backups;
+        this.sizes = sizes;
     }
 
     /** Uses the session as later lines will see it, unless only this line has a login for the same cluster. */
@@ -73,6 +81,7 @@ public final class ClusterStatus {
         return switch (look) {
             case ProbeResult.Nothing nothing -> new SilentReport(cluster, nothing.replies());
             case ClusterState state -> {
+                sizes.add(state);
                 Duration deadline = timeForDetails(timeouts, taken);
                 Map<Endpoint, Long> days = certificateDays(client, state, deadline);
                 Map<Endpoint, Metrics> metrics = metrics(client, state, deadline.multipliedBy(2));

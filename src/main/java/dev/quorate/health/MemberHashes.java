@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
  *
  * @param hashes of the members that can be compared, each member once
  */
-public record MemberHashes(long revision, Map<Endpoint, Integer> hashes) {
+public record MemberHashes(long revision, Map<Endpoint, Integer> hashes, RevisionGap gap) {
 
-    public static final MemberHashes NONE = new MemberHashes(0, Map.of());
+    public static final MemberHashes NONE = new MemberHashes(0, Map.of(), RevisionGap.NONE);
 
     /**
      * Asks the members for their hash at the newest revision that all of them have. Each reads its whole database for it.
@@ -45,7 +45,9 @@ public record MemberHashes(long revision, Map<Endpoint, Integer> hashes) {
                 List.copyOf(endpoints.values()),
                 deadline,
                 endpoint -> client.maintenance().hashKv(endpoint, revision));
-        return new MemberHashes(revision, comparable(replies));
+        Map<Endpoint, EndpointStatus> distinct = new LinkedHashMap<>(members);
+        distinct.keySet().retainAll(endpoints.values());
+        return new MemberHashes(revision, comparable(replies), RevisionGap.of(client, distinct));
     }
 
     /** Like {@link #of(EtcdClient, Map, Duration)}, for those of {@code members} that are healthy. */
@@ -74,11 +76,19 @@ public record MemberHashes(long revision, Map<Endpoint, Integer> hashes) {
 
     /** Whether any two members have different data. */
     public boolean differ() {
-        return hashes.values().stream().distinct().count() > 1;
+        return gap.exists() || hashes.values().stream().distinct().count() > 1;
     }
 
-    /** The members whose hash differs from that of the majority; empty if no hash has a majority. */
+    /** A revision at which the members {@link #differ}, if they do. */
+    public long differingRevision() {
+        return gap.exists() ? gap.newest() : revision;
+    }
+
+    /** The members whose data differs from that of the majority; empty if there is no majority, or if it lacks writes. */
     public List<Endpoint> outvoted() {
+        if (gap.exists()) {
+            return gap.affectsHalf() ? List.of() : List.copyOf(gap.behind().keySet());
+        }
         List<Endpoint> minority = hashes.entrySet().stream()
                 .filter(member -> 2 * Collections.frequency(hashes.values(), member.getValue()) <= hashes.size())
                 .map(Map.Entry::getKey)
@@ -88,6 +98,13 @@ public record MemberHashes(long revision, Map<Endpoint, Integer> hashes) {
 
     /** With the names of {@code members}: {@code hashes at revision 12: etcd1 4711, etcd2 815}. */
     public String text(List<MemberState> members) {
+        if (gap.exists()) {
+            return members.stream()
+                    .flatMap(member ->
+                            member.endpoint().map(gap.behind()::get).map(at -> member.name() + " at " + at).stream())
+                    .collect(Collectors.joining(
+                            ", ", "up to date with the leader, but without revision " + gap.newest() + ": ", ""));
+        }
         return members.stream()
                 .flatMap(
                         member -> member

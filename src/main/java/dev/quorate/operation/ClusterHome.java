@@ -69,4 +69,9 @@ public record ClusterHome(Path directory) {
     public Path joined() {
         return directory.resolve("journal").resolve("joined");
     }
+
+    /** See {@link RevisionRecord}. */
+    Path revision() {
+        return directory.resolve("journal").resolve("revision");
+    }
 }

@@ -119,12 +119,18 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
     @Override
     public void begin(KnownCluster cluster) {
         cluster.keep();
+        if (cluster.isNew()) {
+            RevisionRecord.write(cluster.home(), 0);
+        }
     }
 
     @Override
     public void done(Invocation line, KnownCluster cluster, PlanReport report) throws Exception {
         if (report.obstacles().none()) {
             cluster.recordApplied();
+        }
+        if (RevisionRecord.of(cluster.home()).isEmpty()) {
+            RevisionRecord.write(cluster.home(), 0);
         }
         ending.of(line, cluster);
     }

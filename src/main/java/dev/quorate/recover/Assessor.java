@@ -69,7 +69,25 @@ final class Assessor {
                 .flatMap(side -> names(side).stream())
                 .map(members::rebuild)
                 .toList();
-        return Optional.of(new Assessment(evidence, ClusterCondition.SPLIT, reasons, advice));
+        return Optional.of(new Assessment(evidence, ClusterCondition.SPLIT, reasons, withFullest(sides, advice)));
+    }
+
+    /** The side that is usually kept may have started empty. Then the other side's data comes first. */
+    private List<Advice> withFullest(List<List<Identity>> sides, List<Advice> usual) {
+        Identity fullest = sides.stream()
+                .flatMap(List::stream)
+                .max(Comparator.comparingLong(Identity::revision))
+                .orElseThrow();
+        long kept = revision(sides.getFirst());
+        if (!OlderData.isFarLess(kept, fullest.revision())) {
+            return usual;
+        }
+        List<Advice> advice = new ArrayList<>(usual);
+        boolean fallen = evidence.highest()
+                .filter(earlier -> OlderData.isFarLess(kept, earlier.revision()))
+                .isPresent();
+        advice.add(fallen ? 0 : usual.size(), new RebuildAdvice(evidence).continueFrom(fullest.member()));
+        return advice;
     }
 
     /** The members that answer, by cluster. Those without a leader fit several, so they are assigned last. */

@@ -22,6 +22,7 @@ enum ClusterCondition {
     NO_QUORUM("no quorum: too few members answer", "quorum-lost"),
     QUORUM_LOST("quorum lost: too few members are left", "quorum-lost"),
     DATA_LOST("data lost: no member that can be reached has any", "all-lost"),
+    OLDER_DATA("data lost: the cluster serves, but lacks writes that it had", "started-empty"),
     SPLIT("split: the members belong to different clusters", "two-clusters"),
     RECOVERING("a recovery is not complete", ""),
     NOT_CREATED("not created yet", ""),

@@ -6,6 +6,7 @@ import dev.quorate.failure.Failure;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.SizeLog;
 import dev.quorate.operation.LastSnapshot;
+import dev.quorate.operation.RevisionRecord;
 import dev.quorate.recover.plan.UnfinishedRecovery;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +28,8 @@ import java.util.stream.Stream;
  * @param silence why the first endpoint does not answer, if none does, or why none can be asked
  * @param expired certificates of this machine that have expired
  * @param seen the last revision that this console has seen of it
- * @param snapshot the newest undamaged one here; not searched for while there is a quorum
+ * @param highest the highest revision that it is known to have had with its present data
+ * @param snapshot the newest undamaged one here; searched for only without a quorum, or if the revision has fallen
  * @param serving collected only if all members serve
  * @param unknown empty if it has a cluster file
  */
@@ -43,6 +45,7 @@ record ClusterEvidence(
         List<MemberEvidence> members,
         List<ExpiredCertificate> expired,
         Optional<SizeLog.Entry> seen,
+        Optional<RevisionRecord> highest,
         Optional<LastSnapshot> snapshot,
         ServingEvidence serving,
         Optional<UnknownCluster> unknown,
@@ -85,6 +88,11 @@ record ClusterEvidence(
         return members.stream()
                 .filter(member -> condition.test(conditionOf(member)))
                 .toList();
+    }
+
+    /** An earlier revision, if the leader has far less now. */
+    Optional<RevisionRecord> fallenFrom() {
+        return highest.filter(earlier -> OlderData.hasFallen(state, earlier));
     }
 
     boolean quorum() {

@@ -16,6 +16,7 @@ import dev.quorate.operation.ClusterHosts;
 import dev.quorate.operation.ClusterHosts.Hosts;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.LastSnapshot;
+import dev.quorate.operation.RevisionRecord;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.recover.HostAnswers.Answer;
 import dev.quorate.recover.plan.UnfinishedRecovery;
@@ -29,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +80,8 @@ final class EvidenceCollector {
     }
 
     /** What the endpoints say, together and each for itself. */
-    private record Endpoints(Optional<ProbeResult> together, List<EndpointEvidence> each, ServingEvidence serving) {
+    private record Endpoints(
+            Optional<ProbeResult> together, List<EndpointEvidence> each, ServingEvidence serving, Instant asked) {
 
         Optional<ClusterState> state() {
             return together.filter(ClusterState.class::isInstance).map(ClusterState.class::cast);
@@ -235,6 +238,8 @@ final class EvidenceCollector {
                         .flatMap(member -> member.data().stream())
                         .map(data -> data.clusterId())
                         .findFirst());
+        Optional<RevisionRecord> highest =
+                endpoints.state().flatMap(state -> highest(assessed, state, endpoints.asked()));
         return new ClusterEvidence(
                 assessed.name(),
                 assessed.scope(),
@@ -252,15 +257,26 @@ final class EvidenceCollector {
                 members,
                 assessed.client().isPresent() ? ownExpired(assessed.settings().tls()) : List.of(),
                 clusterId.flatMap(id -> sizes.of(id).stream().reduce((_, later) -> later)),
+                highest,
                 assessed.known()
-                        .filter(_ -> !endpoints.quorum())
+                        .filter(_ -> !endpoints.quorum()
+                                || highest.filter(earlier -> OlderData.hasFallen(endpoints.state(), earlier))
+                                        .isPresent())
                         .flatMap(known -> snapshots.apply(known.spec().name())),
                 endpoints.serving(),
                 assessed.unknown(),
                 recovery);
     }
 
+    private Optional<RevisionRecord> highest(AssessedCluster assessed, ClusterState state, Instant asked) {
+        return assessed.known()
+                .filter(_ -> assessed.unknown().isEmpty())
+                .flatMap(known -> RevisionRecord.of(known.home()))
+                .map(record -> record.highest(sizes.of(state.clusterId()), asked));
+    }
+
     private Endpoints overSsh(List<NodeLayout> layouts) throws InterruptedException {
+        Instant start = clock.instant();
         Map<String, EndpointStatus> statuses = new HashMap<>();
         try (var asked = HostAnswers.ask(layouts, working, StatusOverSsh::of)) {
             asked.within(CONNECTED_BY)
@@ -268,12 +284,16 @@ final class EvidenceCollector {
                             answer.value().flatMap(status -> status).ifPresent(status -> statuses.put(name, status)));
         }
         return new Endpoints(
-                StatusOverSsh.together(layouts, statuses), StatusOverSsh.each(layouts, statuses), ServingEvidence.NONE);
+                StatusOverSsh.together(layouts, statuses),
+                StatusOverSsh.each(layouts, statuses),
+                ServingEvidence.NONE,
+                start);
     }
 
     private Endpoints endpoints(AssessedCluster assessed) throws InterruptedException {
+        Instant start = clock.instant();
         if (assessed.client().isEmpty()) {
-            return new Endpoints(Optional.empty(), List.of(), ServingEvidence.NONE);
+            return new Endpoints(Optional.empty(), List.of(), ServingEvidence.NONE, start);
         }
         EtcdClient client = assessed.client().get();
         EtcdSettings.Timeouts timeouts = assessed.settings().timeouts();
@@ -286,7 +306,7 @@ final class EvidenceCollector {
                             && state.members().stream().allMatch(MemberState::healthy)
                     ? ServingEvidence.of(client, assessed.settings(), state)
                     : ServingEvidence.NONE;
-            return new Endpoints(Optional.of(together), each.get(), serving);
+            return new Endpoints(Optional.of(together), each.get(), serving, start);
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } finally {

@@ -5,25 +5,16 @@ import static dev.quorate.recover.MemberEvidence.names;
 import dev.quorate.datadir.DataDirectory;
 import dev.quorate.etcd.Quorum;
 import dev.quorate.health.SizeLog;
-import dev.quorate.operation.LastSnapshot;
-import dev.quorate.output.Quoting;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Judges a cluster without a quorum: whether it comes back by itself, from what is left, or only from a snapshot. */
 record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
-
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** A manifest has the time at which saving began, a file that at which it ended. */
     private static final Duration SAME_SNAPSHOT = Duration.ofMinutes(1);
@@ -166,7 +157,7 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
         List<MemberEvidence> silent = are(MemberCondition.HOST_SILENT);
         List<Advice> advice = new ArrayList<>();
         advice.add(new Advice(
-                "recover force-new-cluster" + evidence.scope() + without(),
+                "recover force-new-cluster" + evidence.scope() + rebuilding().without(),
                 "%scontinues from %s, up to revision %s%s"
                         .formatted(ifGone(silent), survivor.name(), data.reachedRevision(), missing(data))));
         if (silent.size() >= atBest.missing()) {
@@ -175,9 +166,9 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
                     "start %d of the hosts of %s, then %s; %s"
                             .formatted(atBest.missing(), names(silent), members.up(), Advice.NOTHING_LOST)));
         } else if (!silent.isEmpty()) {
-            advice.add(startFirst(silent));
+            advice.add(RebuildAdvice.startFirst(silent));
         }
-        restore().ifPresent(advice::add);
+        rebuilding().restore().ifPresent(advice::add);
         return assessment(ClusterCondition.QUORUM_LOST, advice);
     }
 
@@ -185,21 +176,25 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
     private String missing(DataDirectory data) {
         Optional<SizeLog.Entry> later = evidence.seen().filter(entry -> entry.revision() > data.highestRevision());
         return later.map(entry -> "; at least %d later writes are lost, as revision %d was seen at %s"
-                        .formatted(entry.revision() - data.highestRevision(), entry.revision(), time(entry.time())))
+                        .formatted(
+                                entry.revision() - data.highestRevision(),
+                                entry.revision(),
+                                RebuildAdvice.time(entry.time())))
                 .orElse("; writes that only the other members have are lost");
     }
 
     private Assessment dataLost() {
         List<MemberEvidence> silent = are(MemberCondition.HOST_SILENT);
-        Advice restore = restore()
+        Advice restore = rebuilding()
+                .restore()
                 .orElseGet(() -> new Advice(
-                        "recover restore FILE" + evidence.scope() + without(),
+                        "recover restore FILE" + evidence.scope() + rebuilding().without(),
                         "from a snapshot that is kept elsewhere; there is none on this machine"));
         List<Advice> advice = new ArrayList<>();
         fetchScheduled().ifPresent(advice::add);
         advice.add(new Advice(restore.command(), ifGone(silent) + restore.effect()));
         if (!silent.isEmpty()) {
-            advice.add(startFirst(silent));
+            advice.add(RebuildAdvice.startFirst(silent));
         }
         return assessment(ClusterCondition.DATA_LOST, advice);
     }
@@ -221,42 +216,11 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
                 .map(newest -> new Advice(
                         "snapshot copy " + newest.getKey() + ":" + evidence.context(),
                         "fetches the newest scheduled snapshot, saved %s; then run recover again"
-                                .formatted(time(newest.getValue()))));
+                                .formatted(RebuildAdvice.time(newest.getValue()))));
     }
 
     private static String ifGone(List<MemberEvidence> silent) {
         return silent.isEmpty() ? "" : "only if the hosts that do not answer are gone for good: ";
-    }
-
-    private static Advice startFirst(List<MemberEvidence> silent) {
-        return new Advice(
-                "", "start the hosts of " + names(silent) + ", then run recover again: they may have the missing data");
-    }
-
-    private Optional<Advice> restore() {
-        return evidence.snapshot()
-                .map(snapshot -> new Advice(
-                        "recover restore " + word(snapshot.file()) + evidence.scope() + without(), losing(snapshot)));
-    }
-
-    /** Commands find a snapshot by its name alone only if its cluster is in use. */
-    private String word(Path snapshot) {
-        return Quoting.of(String.valueOf(evidence.scope().isEmpty() ? snapshot.getFileName() : snapshot));
-    }
-
-    /** The flags that leave out members whose hosts do not answer. */
-    private String without() {
-        return are(MemberCondition.HOST_SILENT).stream()
-                .map(member -> " --without " + member.name())
-                .collect(Collectors.joining());
-    }
-
-    private static String losing(LastSnapshot snapshot) {
-        return "loses all writes after revision %d, saved %s".formatted(snapshot.revision(), time(snapshot.saved()));
-    }
-
-    private static String time(Instant time) {
-        return TIME.format(time);
     }
 
     /** That no host answers is more often a problem of this machine than the loss of them all. */
@@ -269,13 +233,21 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
                 "no host answers: check the network and the SSH settings in the cluster file");
         Advice restore = new Advice(
                 "recover restore "
-                        + evidence.snapshot().map(last -> word(last.file())).orElse("FILE") + evidence.scope() + hosts,
+                        + evidence.snapshot()
+                                .map(last -> rebuilding().word(last.file()))
+                                .orElse("FILE") + evidence.scope() + hosts,
                 "only if all hosts are gone for good: builds the cluster on new ones; "
-                        + evidence.snapshot().map(LostQuorum::losing).orElse("there is no snapshot on this machine"));
+                        + evidence.snapshot()
+                                .map(RebuildAdvice::losing)
+                                .orElse("there is no snapshot on this machine"));
         return assessment(ClusterCondition.UNKNOWN, List.of(check, restore));
     }
 
     private Assessment assessment(ClusterCondition condition, List<Advice> advice) {
         return new Assessment(evidence, condition, Assessor.reasons(evidence), advice);
+    }
+
+    private RebuildAdvice rebuilding() {
+        return new RebuildAdvice(evidence);
     }
 }

@@ -23,7 +23,9 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
     private static final int FASTER = 4;
 
     Assessment assess() {
-        return corrupt()
+        return new OlderData(evidence, state, members)
+                .assess()
+                .or(this::corrupt)
                 .or(this::full)
                 .or(this::degraded)
                 .or(this::mixedVersions)

@@ -67,7 +67,8 @@ final class SnapshotSources {
         outvoted.forEach(
                 endpoint -> note.accept("skipping " + endpoint + ": its data differs from that of the majority"));
         if (hashes.differ()) {
-            note.accept("warning: members have different data at revision " + hashes.revision() + "; run recover");
+            note.accept(
+                    "warning: members have different data at revision " + hashes.differingRevision() + "; run recover");
         }
         return sources.stream()
                 .filter(source -> !outvoted.contains(source.endpoint()))

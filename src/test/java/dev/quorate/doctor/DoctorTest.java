@@ -21,6 +21,7 @@ import dev.quorate.health.MemberHashes;
 import dev.quorate.health.MemberState;
 import dev.quorate.health.Metrics;
 import dev.quorate.health.MetricsPeriod;
+import dev.quorate.health.RevisionGap;
 import dev.quorate.health.SizeLog;
 import dev.quorate.operation.HostReply;
 import dev.quorate.plan.StepState;
@@ -225,7 +226,7 @@ class DoctorTest {
                         member -> member.state().endpoint().orElseThrow(),
                         member -> member.name().equals("etcd2") ? 1 : 2));
         data = new DataReadings(
-                new MemberHashes(9, hashes),
+                new MemberHashes(9, hashes, RevisionGap.NONE),
                 Optional.of(new LeaseCount(4000, 50, 48)),
                 List.of(),
                 Optional.of(NOW.minus(Duration.ofDays(3))));

@@ -15,13 +15,16 @@ import dev.quorate.failure.Failure;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberHashes;
 import dev.quorate.health.MemberState;
+import dev.quorate.health.RevisionGap;
 import dev.quorate.health.SizeLog;
 import dev.quorate.operation.LastSnapshot;
+import dev.quorate.operation.RevisionRecord;
 import dev.quorate.recover.EndpointEvidence.Identity;
 import dev.quorate.remote.ServiceStatus.State;
 import dev.quorate.snapshot.store.StoredCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +45,7 @@ final class BrokenCluster {
     private Optional<Failure> refusal = Optional.empty();
     private Optional<SizeLog.Entry> seen = Optional.empty();
     private Optional<LastSnapshot> snapshot = Optional.empty();
+    private Optional<RevisionRecord> highest = Optional.empty();
     private ServingEvidence serving = ServingEvidence.NONE;
     private boolean hosts = true;
     private boolean created = true;
@@ -130,7 +134,7 @@ final class BrokenCluster {
         hashes.forEach(
                 (name, hash) -> byEndpoint.put(new Endpoint(name.replace("etcd", "https://10.0.0.") + ":2379"), hash));
         serving = new ServingEvidence(
-                Optional.empty(), new MemberHashes(100, byEndpoint), syncs, MassDeletion.Search.NONE);
+                Optional.empty(), new MemberHashes(100, byEndpoint, RevisionGap.NONE), syncs, MassDeletion.Search.NONE);
         return this;
     }
 
@@ -152,6 +156,29 @@ final class BrokenCluster {
 
     BrokenCluster seen(SizeLog.Entry entry) {
         seen = Optional.of(entry);
+        return this;
+    }
+
+    /** It is on record with this revision. Members that serve have 100. */
+    BrokenCluster had(long revision) {
+        highest = Optional.of(new RevisionRecord(Path.of("revision"), Instant.EPOCH, revision));
+        return this;
+    }
+
+    /** A member that ended with a database of this revision. */
+    BrokenCluster stoppedAt(long revision) {
+        var database = new MemberDatabase(
+                revision, Optional.empty(), 20_000, database(3).cluster());
+        DataDirectory data = new DataDirectory(log(CLUSTER, 2, 10), Optional.of(database), Optional.empty());
+        return dead(ROOM, findings(Optional.of(data), "", List.of()));
+    }
+
+    /** The last member is up to date with its leader, and yet has only this revision. */
+    BrokenCluster lacking(long revision) {
+        Endpoint last = members.getLast().state().flatMap(MemberState::endpoint).orElseThrow();
+        var gap = new RevisionGap(100, Map.of(last, revision), members.size());
+        serving = new ServingEvidence(
+                Optional.empty(), new MemberHashes(revision, Map.of(), gap), Map.of(), MassDeletion.Search.NONE);
         return this;
     }
 
@@ -191,6 +218,7 @@ final class BrokenCluster {
                 members,
                 expired,
                 seen,
+                highest,
                 snapshot,
                 serving,
                 hosts ? Optional.empty() : Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", "")),

@@ -12,13 +12,13 @@ final class DataHashCheck implements DoctorCheck {
     public void check(LivingCluster cluster, Findings findings) {
         MemberHashes hashes = cluster.data().hashes();
         if (hashes.differ() && hashes.outvoted().isEmpty()) {
-            findings.blocker("the members have different data at revision " + hashes.revision(), "recover");
+            findings.blocker("the members have different data at revision " + hashes.differingRevision(), "recover");
         }
         for (MemberReadings member : cluster.members()) {
             if (member.state().endpoint().filter(hashes.outvoted()::contains).isPresent()) {
                 findings.blocker(
                         member.name(),
-                        "its data at revision " + hashes.revision() + " differs from that of the majority",
+                        "its data at revision " + hashes.differingRevision() + " differs from that of the majority",
                         "recover");
             }
         }

@@ -5,6 +5,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Risk;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
+import dev.quorate.operation.RevisionRecord;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.StepState;
@@ -60,6 +61,12 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                         member.node(), context.timestamp(), context.tools().patience())),
                 Stage.of(context.remember(List.of(survivor.name()))),
                 Stage.of(RejoinMembers.announce(context, survivor)));
+    }
+
+    @Override
+    public void begin(KnownCluster known) {
+        RecoveryOperation.super.begin(known);
+        RevisionRecord.write(known.home(), 0);
     }
 
     @Override

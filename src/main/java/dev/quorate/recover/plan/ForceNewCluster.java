@@ -10,6 +10,7 @@ import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
+import dev.quorate.provision.node.Node;
 import dev.quorate.spec.ClusterSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,13 +24,25 @@ final class ForceNewCluster implements RecoveryOperation {
 
     private final String cluster;
     private final Recovery recovery;
+    private final Optional<String> from;
     private Optional<Survivors> survivors = Optional.empty();
     private Optional<SalvageData> salvage = Optional.empty();
 
     /** @param cluster its name */
     ForceNewCluster(String cluster, Recovery recovery) {
+        this(cluster, recovery, Optional.empty());
+    }
+
+    /** @param from the member whose data is used, whatever the others have */
+    ForceNewCluster(String cluster, Recovery recovery, Optional<String> from) {
         this.cluster = cluster;
         this.recovery = recovery;
+        this.from = from;
+    }
+
+    /** The words that say which data is used. */
+    static String subject(Optional<String> from) {
+        return NAME + from.map(member -> " --from " + member).orElse("");
     }
 
     @Override
@@ -44,14 +57,17 @@ final class ForceNewCluster implements RecoveryOperation {
 
     @Override
     public List<Stage> plan(OperationContext context) {
-        RecoveryRecord record = recovery.record(context, name(), Optional.empty());
+        RecoveryRecord record = recovery.record(context, subject(from), Optional.empty(), from);
         RestoreStages stages = new RestoreStages(context, recovery.options(), record);
         Path file = context.home().directory().resolve("snapshots").resolve("survivor-" + record.mark() + ".db");
         int voters = voters(context.home(), context.spec());
-        SalvageData step = new SalvageData(cluster, stages.nodes(), voters, file, this::found);
+        List<Node> sources = stages.nodes().stream()
+                .filter(node -> from.map(node.name()::equals).orElse(true))
+                .toList();
+        SalvageData step = new SalvageData(cluster, sources, voters, file, this::found);
         salvage = Optional.of(step);
         Path journal = RecoveryRecord.file(context.home());
-        Stage check = Stage.of(new CheckSurvivors(cluster, stages.nodes(), voters, file, journal));
+        Stage check = Stage.of(new CheckSurvivors(cluster, sources, voters, file, journal));
         return Stage.sequence(
                 List.of(recovery.checkLeftOut(context), check.onlyIf(!record.verified())),
                 stages.all(List.of(stages.stopMembers(), Stage.of(step)), file, recovery.bump()));
@@ -85,9 +101,14 @@ final class ForceNewCluster implements RecoveryOperation {
     private String loss(Survivors left) {
         Survivor best = left.found().getFirst();
         List<String> losses = new ArrayList<>();
-        losses.add(
-                "%s becomes a new cluster with the data of %s: %s. Later writes, which only the lost members had, are lost"
-                        .formatted(cluster, best.node().name(), best.described()));
+        losses.add("%s becomes a new cluster with the data of %s: %s. %s are lost"
+                .formatted(
+                        cluster,
+                        best.node().name(),
+                        best.described(),
+                        from.isPresent()
+                                ? "Writes that only the other members have"
+                                : "Later writes, which only the lost members had,"));
         losses.addAll(left.losses());
         return String.join("; ", losses);
     }

@@ -9,6 +9,7 @@ import dev.quorate.failure.OperatorException;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.operation.PlanOptions;
+import dev.quorate.operation.RevisionRecord;
 import dev.quorate.plan.Obstacles;
 import dev.quorate.plan.Stage;
 import dev.quorate.plan.Step;
@@ -86,12 +87,12 @@ final class Recovery {
     }
 
     /** The record of an interrupted recovery of the same {@code subject}, or a new one. */
-    RecoveryRecord record(OperationContext context, String subject, Optional<Path> snapshot) {
+    RecoveryRecord record(OperationContext context, String subject, Optional<Path> snapshot, Optional<String> from) {
         RecoveryRecord fresh = fresh(
                 context.spec(),
                 subject,
                 context.timestamp(),
-                new RecoveryRequest(snapshot, Optional.empty(), bump, without));
+                new RecoveryRequest(snapshot, from, Optional.empty(), bump, without));
         RecoveryRecord found = RecoveryRecord.of(context.home(), fresh);
         continued = Optional.of(found)
                 .filter(record -> !record.equals(fresh))
@@ -102,7 +103,7 @@ final class Recovery {
 
     /** The record of a recovery on the original data of {@code survivor}. It only tells {@code recover} which line continues it. */
     RecoveryRecord recordInPlace(OperationContext context, String survivor) {
-        var request = new RecoveryRequest(Optional.empty(), Optional.of(survivor), bump, without);
+        var request = new RecoveryRequest(Optional.empty(), Optional.empty(), Optional.of(survivor), bump, without);
         return RecoveryRecord.of(context.home(), fresh(context.spec(), request.line(), context.timestamp(), request));
     }
 
@@ -213,6 +214,7 @@ final class Recovery {
     /** Records that the hosts match the cluster file, and tells the operator what is left to do. */
     void end(Invocation line, KnownCluster cluster, VerifiedSnapshot data) {
         cluster.recordApplied();
+        RevisionRecord.write(cluster.home(), data.revision());
         line.note(servedBefore() ? outcomeBefore(cluster, data) : outcome(cluster, data));
         new ClientAdvice(data).lines().forEach(line::note);
         noteLeftOut(line, cluster);

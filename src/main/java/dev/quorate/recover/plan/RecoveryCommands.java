@@ -11,6 +11,8 @@ import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.etcd.EtcdClient;
+import dev.quorate.failure.ExitCode;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.health.ClusterProbe;
 import dev.quorate.health.ClusterState;
@@ -55,6 +57,11 @@ final class RecoveryCommands implements CommandGroup {
             "host",
             ValueTypes.TEXT.named("member=address").completing(CompletionKind.HOST),
             "puts a member whose host is gone on a new host; the cluster file follows");
+
+    private static final Flag<Optional<String>> FROM = Flag.optional(
+            "from",
+            ValueTypes.TEXT.named("member").completing(CompletionKind.HOST),
+            "uses the data of this member, even if the others have a quorum, as after they started empty");
 
     private static final Flag<Optional<String>> IN_PLACE = Flag.optional(
             "in-place",
@@ -105,7 +112,7 @@ final class RecoveryCommands implements CommandGroup {
                               recover force-new-cluster prod --without etcd2 --without etcd3\
                             """)
                         .arguments(ClusterChoice.NAME)
-                        .flags(IN_PLACE)
+                        .flags(FROM, IN_PLACE)
                         .runs(this::forceNewCluster),
                 authentication());
     }
@@ -153,12 +160,28 @@ final class RecoveryCommands implements CommandGroup {
 
     private void forceNewCluster(Invocation line) throws Exception {
         KnownCluster cluster = onNewHosts(line);
+        Optional<String> from = source(line, cluster);
         Optional<NodeSpec> survivor = line.get(IN_PLACE).map(cluster::member);
         if (survivor.isPresent()) {
             forceInPlace(line, cluster, survivor.get());
             return;
         }
-        run(line, cluster, new ForceNewCluster(cluster.spec().name(), recovery(line, cluster)));
+        run(line, cluster, new ForceNewCluster(cluster.spec().name(), recovery(line, cluster), from));
+    }
+
+    private static Optional<String> source(Invocation line, KnownCluster cluster) {
+        Optional<String> from = line.get(FROM).map(cluster::member).map(NodeSpec::name);
+        if (from.isPresent() && line.given(IN_PLACE)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "--from and --in-place exclude each other", "use one of them");
+        }
+        if (from.filter(line.get(WITHOUT)::contains).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--without leaves out " + from.get() + ", whose data is to be used",
+                    "remove it from --without");
+        }
+        return from;
     }
 
     private void forceInPlace(Invocation line, KnownCluster cluster, NodeSpec survivor) throws Exception {

@@ -75,14 +75,14 @@ record RecoveryRecord(
 
     /** Returns nothing if the file is incomplete. */
     private static Optional<RecoveryRecord> parse(List<String> lines) {
-        return lines.size() == 9
+        return lines.size() == 10
                 ? Optional.of(new RecoveryRecord(
                         Instant.ofEpochSecond(Long.parseLong(lines.getFirst())),
                         lines.get(1),
                         lines.get(2),
                         lines.get(3),
                         Boolean.parseBoolean(lines.get(4)),
-                        RecoveryRequest.parse(lines.subList(5, 9))))
+                        RecoveryRequest.parse(lines.subList(5, 10))))
                 : Optional.empty();
     }
 

@@ -39,7 +39,7 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
     public List<Stage> plan(OperationContext context) {
         requireReadableBy(context.spec().etcd().version());
         RecoveryRecord record =
-                recovery.record(context, subject(), Optional.of(snapshot.file().toAbsolutePath()));
+                recovery.record(context, subject(), Optional.of(snapshot.file().toAbsolutePath()), Optional.empty());
         RestoreStages stages = new RestoreStages(context, recovery.options(), record);
         boolean beginsAgain = recovery.isOnRecord(cluster, subject()) && !recovery.continues();
         Stage checkRoom =

@@ -80,7 +80,7 @@ public record UnfinishedRecovery(
         try {
             String subject = request.snapshot()
                     .map(file -> new RestoreCluster(cluster, VerifiedSnapshot.of(file), recovery).subject())
-                    .orElse(request.inPlace().isPresent() ? request.line() : ForceNewCluster.NAME);
+                    .orElse(request.inPlace().isPresent() ? request.line() : ForceNewCluster.subject(request.from()));
             return recovery.isOnRecord(cluster, subject);
         } catch (OperatorException _) {
             return false;

@@ -65,7 +65,11 @@ class RecoveryRecordTest {
                 token,
                 false,
                 new RecoveryRequest(
-                        Optional.of(Path.of("/a b\n+%.db")), Optional.empty(), 5, Set.of("etcd3", "etcd2")));
+                        Optional.of(Path.of("/a b\n+%.db")),
+                        Optional.of("etcd1"),
+                        Optional.empty(),
+                        5,
+                        Set.of("etcd3", "etcd2")));
     }
 
     private void keep(String text) throws IOException {

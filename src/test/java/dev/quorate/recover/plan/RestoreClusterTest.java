@@ -80,7 +80,7 @@ class RestoreClusterTest {
                                 "mark",
                                 "first",
                                 false,
-                                new RecoveryRequest(Optional.of(FILE), Optional.empty(), 0, Set.of()))
+                                new RecoveryRequest(Optional.of(FILE), Optional.empty(), Optional.empty(), 0, Set.of()))
                         .text());
 
         assertThat(restore.size()).isZero();
