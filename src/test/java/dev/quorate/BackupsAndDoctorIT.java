@@ -3,6 +3,7 @@ package dev.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quorate.testing.PlanHashes;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
@@ -181,7 +182,16 @@ class BackupsAndDoctorIT {
 
         assertThat(fail("snapshot", "schedule", "--member=etcd2")).contains("cannot read from etcd2", "--login-file");
         String plan = succeed("snapshot", "schedule", "--member=etcd2", "--login-file=" + login, "--dry-run");
-        succeed("snapshot", "schedule", "--member=etcd2", "--login-file=" + login);
+        String approve = "--approve=" + PlanHashes.in(plan);
+        assertThat(fail(
+                        "snapshot",
+                        "schedule",
+                        "--member=etcd2",
+                        "--login-file=" + login,
+                        "--upload=rclone:other:place",
+                        approve))
+                .contains("not the approved one");
+        succeed("snapshot", "schedule", "--member=etcd2", "--login-file=" + login, approve);
 
         assertThat(succeed("snapshot", "list", "etcd2:")).contains("authentication on");
         assertThat(plan + Files.readString(home.resolve("audit.jsonl"))).doesNotContain("s3cr3t");
