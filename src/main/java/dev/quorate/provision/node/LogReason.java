@@ -10,7 +10,7 @@ public final class LogReason {
 
     private static final Pattern GRAVE = Pattern.compile("\"level\":\"(fatal|panic)\"| [CF] \\| |^panic: ");
     /** A configuration that etcd refuses is only a warning; systemd names the step at which it could not run the program. */
-    private static final Pattern ERROR = Pattern.compile("\"error\":\"|: Failed at step ");
+    private static final Pattern ERROR = Pattern.compile("\"error\":\"|: Failed at step |: Control process exited");
 
     private static final Pattern FIELD = Pattern.compile("\"(msg|error)\":\"((?:[^\"\\\\]|\\\\.)*)\"");
 
@@ -31,11 +31,26 @@ public final class LogReason {
 
     /** The last fatal line or panic, shortened to its message; else the last line with an error, else the last line. */
     public static String of(List<String> lines) {
-        List<String> spoken = lines.stream().filter(line -> !line.isBlank()).toList();
+        List<String> spoken =
+                lastAttempt(lines).stream().filter(line -> !line.isBlank()).toList();
         if (spoken.isEmpty()) {
             return "its log says nothing";
         }
         return shorten(last(spoken, GRAVE).or(() -> last(spoken, ERROR)).orElseGet(spoken::getLast));
+    }
+
+    /** Without what was written before the last start that systemd reports as failed: those errors are another process's. */
+    private static List<String> lastAttempt(List<String> lines) {
+        int started = 0;
+        int failed = 0;
+        for (int index = 0; index < lines.size(); index++) {
+            if (lines.get(index).startsWith("Starting ")) {
+                started = index;
+            } else if (lines.get(index).contains(": Failed with result ")) {
+                failed = started;
+            }
+        }
+        return lines.subList(failed, lines.size());
     }
 
     private static Optional<String> last(List<String> lines, Pattern kind) {

@@ -65,9 +65,11 @@ final class SystemdServices implements Services {
         String active = facts.getOrDefault("ActiveState", "inactive");
         boolean ended =
                 active.equals("failed") || facts.getOrDefault("SubState", "").contains("auto-restart");
+        // systemd has not noticed yet that the process is gone.
+        boolean vanished = !facts.getOrDefault("MainPID", "0").equals("0") && !active.equals("deactivating");
         boolean queued = facts.getOrDefault("Job", "").matches("[1-9].*");
         boolean pending = queued || !(active.equals("inactive") || active.equals("failed"));
-        return new ServiceStatus(ended ? State.DEAD : State.STOPPED, Optional.empty(), pending);
+        return new ServiceStatus(ended || vanished ? State.DEAD : State.STOPPED, Optional.empty(), pending);
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class StartMember extends InformedStep<State> {
 
     @Override
     protected StepState judge(State state) throws InterruptedException {
-        if (started && state == State.DEAD) {
+        if (started && (state == State.DEAD || state == State.STOPPED)) {
             throw OperatorException.of(ExitCode.ERROR, node.name() + " has ended: " + LogReason.of(node));
         }
         return switch (state) {

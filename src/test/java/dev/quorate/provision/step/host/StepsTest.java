@@ -293,17 +293,6 @@ class StepsTest {
     }
 
     @Test
-    void aMemberThatEndsAtOnceIsReportedWithTheReasonFromItsLog() throws Exception {
-        String reason = "etcd.service: Failed at step EXEC spawning /usr/bin/etcd: Permission denied";
-        Step step = new StartMember(node());
-
-        step.apply();
-        host.withPendingRestart("etcd").withLog(reason, "Failed to start etcd.service.");
-
-        assertThatThrownBy(step::inspect).hasMessage("etcd1 has ended: " + reason);
-    }
-
-    @Test
     void parksDataOfAStoppedMemberOnly() throws Exception {
         host.withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY).withService("etcd", State.RUNNING);
         Step step = new ParkDataDirectory(node(), "20261120T101112Z");

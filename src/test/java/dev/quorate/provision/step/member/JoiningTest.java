@@ -133,6 +133,23 @@ class JoiningTest {
     }
 
     @Test
+    void aMemberThatEndsAtOnceIsReportedWithTheReasonFromItsLog() throws Exception {
+        String reason = "etcd.service: Failed at step EXEC spawning /usr/bin/etcd: Permission denied";
+        Step step = new StartMember(newcomer(3, 5).node());
+
+        step.apply();
+        host.withPendingRestart("etcd")
+                .withLog(
+                        "panic: of an earlier process",
+                        "Starting etcd...",
+                        reason,
+                        "etcd.service: Failed with result 'exit-code'.",
+                        "Starting etcd...");
+
+        assertThatThrownBy(step::inspect).hasMessage("etcd4 has ended: " + reason);
+    }
+
+    @Test
     void oneLearnerAtATime() throws Exception {
         cluster.startedLearner(5, "etcd5", "https://10.0.0.5:2380");
 
