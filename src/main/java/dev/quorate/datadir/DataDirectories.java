@@ -86,9 +86,12 @@ public final class DataDirectories {
 
     private DataDirectory withDatabase(Path dataDirectory, MemberLog log) throws IOException, InterruptedException {
         Optional<String> damage = log.damage().map(what -> "the write-ahead log file " + what);
-        Path file = dataDirectory.resolve("member").resolve("snap").resolve("db");
-        try (SeekableByteChannel channel = files.open(file)) {
-            return new DataDirectory(log, Optional.of(DatabaseReader.read(channel)), damage);
+        Path snap = dataDirectory.resolve("member").resolve("snap");
+        // Listed first: a running member writes its database before a snapshot.
+        RaftSnapshots snapshots = new RaftSnapshots(files.names(snap));
+        try (SeekableByteChannel channel = files.open(snap.resolve("db"))) {
+            MemberDatabase database = DatabaseReader.read(channel);
+            return new DataDirectory(log, Optional.of(database), damage.or(() -> snapshots.mismatch(log, database)));
         } catch (DamagedException e) {
             return new DataDirectory(log, Optional.empty(), damage.or(() -> Optional.of("the database " + e.what())));
         } catch (NoSuchFileException e) {

@@ -175,6 +175,20 @@ class DataDirectoriesTest {
     }
 
     @Test
+    void reportsADatabaseThatIsOlderThanTheSnapshotThatTheLogContinues() throws Exception {
+        log.entry(1, 1).snapshot(6, 0x9000).state(6, 9, 0x9000).end();
+
+        Files.createFile(data.resolve("member/snap/0000000000000006-0000000000009001.snap"));
+        assertThat(read().damage()).as("with one that was never committed").isEmpty();
+
+        Files.createFile(data.resolve("member/snap/0000000000000006-0000000000009000.snap"));
+        assertThat(read().damage().orElseThrow()).endsWith("but the log continues from 36864");
+
+        Files.createFile(data.resolve("member/snap/0000000000009000.snap.db"));
+        assertThat(read().damage()).as("with the leader's database next to it").isEmpty();
+    }
+
+    @Test
     void aRecordWrittenAtTheEndCommitsAllEntries() throws Exception {
         log.entry(1, 1).state(1, 9, 1).cut();
         log.entry(2, 2).entry(2, 3).endWithout(5);
