@@ -54,6 +54,20 @@ class BackupsAndDoctorIT {
     }
 
     @Test
+    @Order(0)
+    void recoverGivesDataThatRootOwnsBackToEtcd() {
+        hosts.run("etcd2", "sh", "-ec", "systemctl stop etcd; chown root /var/lib/etcd/member/snap/db");
+
+        String advice = run("recover").output().replaceFirst("(?s).*\ndo: ([^\n]+).*", "$1");
+
+        assertThat(advice).startsWith("host exec --hosts etcd2 --sudo 'chown -R etcd:etcd /var/lib/etcd/member'");
+        assertThat(program()
+                        .run("-c", advice + " --yes; cluster up prod --yes; get key")
+                        .output())
+                .endsWith("value\n");
+    }
+
+    @Test
     @Order(1)
     void aScheduleSavesVerifiedSnapshotsAndKeepsTheNewest() {
         assertThat(run("doctor", "--period=1ms").output())

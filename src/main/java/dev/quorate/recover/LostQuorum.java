@@ -147,6 +147,12 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
         if (are(MemberCondition.STOPPED).isEmpty()) {
             return leaderless();
         }
+        List<Advice> owners = are(MemberCondition.STOPPED).stream()
+                .flatMap(member -> members.repairOwner(member).stream())
+                .toList();
+        if (!owners.isEmpty()) {
+            return assessment(ClusterCondition.MISCONFIGURED, owners);
+        }
         return assessment(
                 ClusterCondition.STOPPED,
                 List.of(new Advice(members.up(), "starts what is stopped; " + Advice.NOTHING_LOST)));

@@ -2,6 +2,7 @@ package dev.quorate.recover;
 
 import dev.quorate.etcd.KnownLogLine;
 import dev.quorate.output.Quoting;
+import java.util.Optional;
 
 /** What to do about one member while the others have a quorum. */
 record MemberAdvice(ClusterEvidence evidence) {
@@ -46,7 +47,19 @@ record MemberAdvice(ClusterEvidence evidence) {
     private Advice start(MemberEvidence member) {
         return member.known()
                 .map(line -> known(member.name(), line))
+                .or(() -> repairOwner(member))
                 .orElseGet(() -> new Advice(up(), "starts what is stopped; " + Advice.NOTHING_LOST));
+    }
+
+    /** Empty unless {@code member} is down and has data that another user owns. */
+    Optional<Advice> repairOwner(MemberEvidence member) {
+        return member.findings()
+                .flatMap(found -> found.installation().ownerRepair())
+                .map(chown -> new Advice(
+                        "host exec --hosts %s --sudo %s%s"
+                                .formatted(member.name(), Quoting.of(chown.line()), evidence.context()),
+                        "another user owns data of %s; %s; then run recover again"
+                                .formatted(member.name(), Advice.NOTHING_LOST)));
     }
 
     /** The other remedies are sentences. The cause is among the reasons already. */

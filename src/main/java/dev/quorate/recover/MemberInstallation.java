@@ -1,16 +1,18 @@
 package dev.quorate.recover;
 
+import dev.quorate.datadir.RaftSnapshots;
 import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.nodeconfig.Setting;
 import dev.quorate.provision.binary.EtcdProgram;
 import dev.quorate.provision.node.Listeners;
 import dev.quorate.provision.node.Node;
+import dev.quorate.remote.FileAccess;
 import dev.quorate.remote.ServiceStatus;
+import dev.quorate.remote.ShellCommand;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,23 +21,44 @@ import java.util.stream.Stream;
  * @param version of its program; empty if that is missing or does not run
  * @param snapshotIndex the log index of its newest raft snapshot; 0 if it has none
  * @param portHolders other processes that listen on its ports
+ * @param ownerRepair gives its data back to the user that runs it; empty unless another user owns some of it
  */
-record MemberInstallation(Optional<EtcdVersion> version, long snapshotIndex, List<String> portHolders) {
-    /** etcd names the file of a raft snapshot after its term and index. */
-    private static final Pattern SNAPSHOT = Pattern.compile("\\p{XDigit}{16}-(\\p{XDigit}{16})\\.snap");
+record MemberInstallation(
+        Optional<EtcdVersion> version,
+        long snapshotIndex,
+        List<String> portHolders,
+        Optional<ShellCommand> ownerRepair) {
 
     static MemberInstallation of(Node node, ServiceStatus.State service) throws InterruptedException {
-        long index = node.host().files().list(node.data().resolve("snap")).stream()
-                .map(SNAPSHOT::matcher)
-                .filter(Matcher::matches)
-                .mapToLong(name -> Long.parseUnsignedLong(name.group(1), 16))
-                .max()
-                .orElse(0);
+        long index =
+                new RaftSnapshots(node.host().files().list(node.data().resolve("snap"))).newestIndex(Long.MAX_VALUE);
         boolean ended = service == ServiceStatus.State.DEAD || service == ServiceStatus.State.STOPPED;
         return new MemberInstallation(
                 EtcdProgram.versionAt(node.host(), node.program().etcd()),
                 index,
-                ended ? portHolders(node) : List.of());
+                ended ? portHolders(node) : List.of(),
+                ended ? ownerRepair(node) : Optional.empty());
+    }
+
+    /** Data that was restored, copied or defragmented by hand often belongs to root. */
+    private static Optional<ShellCommand> ownerRepair(Node node) throws InterruptedException {
+        Optional<FileAccess.Owner> owner =
+                node.owner().filter(account -> !account.user().equals("root"));
+        if (owner.isEmpty()) {
+            return Optional.empty();
+        }
+        String user = owner.get().user();
+        List<Path> data = Stream.concat(
+                        Stream.of(node.data()), node.stateDirectories().stream().skip(1))
+                .toList();
+        Object[] search = Stream.concat(
+                        data.stream(), Stream.of("!", "-user", user, "!", "-name", "lost+found", "-print", "-quit"))
+                .toArray();
+        Object[] change = Stream.concat(Stream.of("-R", owner.get().toString()), data.stream())
+                .toArray();
+        return node.host().run(ShellCommand.reads("find", search)).text().isEmpty()
+                ? Optional.empty()
+                : Optional.of(ShellCommand.changes("chown", change));
     }
 
     /** Not the member itself, which systemd may just have started again. */

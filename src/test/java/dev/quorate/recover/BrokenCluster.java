@@ -264,7 +264,7 @@ final class BrokenCluster {
                 reason,
                 differences,
                 new CertificateFindings(List.of(), List.of()),
-                new MemberInstallation(EtcdVersion.parse("3.5.30"), 0, List.of()),
+                new MemberInstallation(EtcdVersion.parse("3.5.30"), 0, List.of(), Optional.empty()),
                 Optional.empty());
     }
 
