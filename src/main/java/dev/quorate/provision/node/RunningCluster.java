@@ -34,6 +34,7 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
     /** Members that have not answered within this time are reported as unreachable. */
     public static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
 
+    private static final int MOST_ATTEMPTS = 3;
     private static final Duration TO_APPLY = Duration.ofSeconds(2);
 
     public RunningCluster with(Polling newPatience) {
@@ -47,6 +48,8 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
     /**
      * Changes the membership as soon as a leader answers and etcd accepts the change; fails if that takes longer than the
      * patience allows. A change that reaches a follower of a leader that has just died would end in doubt.
+     *
+     * @param change must be safe to repeat
      */
     public void change(EtcdClient client, Runnable change) throws InterruptedException {
         if (!patience.until(() -> isLed(client) && isTaken(change))) {
@@ -86,10 +89,27 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
         }
     }
 
+    /**
+     * Makes a membership change that is safe to repeat, and repeats it if there is no answer. Raft drops such a change without
+     * an error while the leader changes, or has not applied the one before.
+     */
+    public static void send(Runnable change) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                change.run();
+                return;
+            } catch (OperatorException e) {
+                if (attempt == MOST_ATTEMPTS || e.failure().refusal() != Refusal.UNANSWERED) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /** Makes {@code change}. Returns false if etcd refuses it now, but may accept it a moment later. */
     private static boolean isTaken(Runnable change) {
         try {
-            change.run();
+            send(change);
             return true;
         } catch (OperatorException e) {
             if (NOT_NOW.contains(e.failure().refusal())) {

@@ -132,7 +132,11 @@ public record AddMember(JoiningMember newcomer, RunningCluster cluster, boolean 
     public void apply() throws InterruptedException {
         PeerUrls urls = PeerUrls.of(newcomer.peerUrls());
         try (EtcdClient client = cluster.connect()) {
-            cluster.change(client, () -> client.membership().add(urls, newcomer.learns()));
+            cluster.change(client, () -> {
+                if (newcomer.among(client.membership().list(true).members()).isEmpty()) {
+                    client.membership().add(urls, newcomer.learns());
+                }
+            });
             cluster.awaitKnown(client, members -> newcomer.among(members).isPresent());
         }
     }

@@ -136,7 +136,7 @@ public final class PromoteMember implements Step {
 
     private static void promote(EtcdClient client, long id) {
         try {
-            client.membership().promote(id);
+            RunningCluster.send(() -> client.membership().promote(id));
         } catch (OperatorException e) {
             if (!TRANSIENT.contains(e.failure().refusal())) {
                 throw e;

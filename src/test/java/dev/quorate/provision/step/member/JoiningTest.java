@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.etcd.EtcdVersion;
+import dev.quorate.failure.OperatorException;
 import dev.quorate.failure.Refusal;
 import dev.quorate.nodeconfig.NodeSettings;
 import dev.quorate.nodeconfig.Setting;
@@ -147,6 +148,27 @@ class JoiningTest {
                         "Starting etcd...");
 
         assertThatThrownBy(step::inspect).hasMessage("etcd4 has ended: " + reason);
+    }
+
+    @Test
+    void aChangeThatRaftHasDroppedIsSentAgain() throws Exception {
+        cluster.refusing(Refusal.UNANSWERED);
+
+        new AddMember(newcomer(3, 5), LivingMembers.living(cluster)).apply();
+
+        assertThat(cluster.changes()).hasSize(1);
+    }
+
+    @Test
+    void aPromotionWithoutAnAnswerIsSentAtMostThreeTimes() throws Exception {
+        cluster.startedLearner(4, "etcd4", PEER);
+        cluster.refusing(Refusal.UNANSWERED, Refusal.UNANSWERED, Refusal.UNANSWERED, Refusal.UNANSWERED);
+        Step step = new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster));
+
+        assertThatThrownBy(step::apply).isInstanceOf(OperatorException.class);
+        step.apply();
+
+        assertThat(cluster.changes()).containsExactly("promote 4");
     }
 
     @Test
