@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.etcd.EtcdClient;
+import dev.quorate.etcd.Member;
+import dev.quorate.etcd.Membership;
 import dev.quorate.etcd.PeerUrls;
 import dev.quorate.etcd.grpc.JetcdClients;
+import dev.quorate.health.ClusterState;
+import dev.quorate.health.MemberState;
 import dev.quorate.operation.ClusterHome;
 import dev.quorate.operation.ClusterOperation;
 import dev.quorate.operation.KnownCluster;
@@ -13,6 +17,7 @@ import dev.quorate.operation.PlanOptions;
 import dev.quorate.pki.store.PkiStore;
 import dev.quorate.plan.PlanListener;
 import dev.quorate.provision.node.RunningCluster;
+import dev.quorate.provision.step.member.MoveLeader;
 import dev.quorate.spec.NodeSpec;
 import dev.quorate.spec.file.ClusterDocument;
 import dev.quorate.spec.file.ClusterFile;
@@ -82,6 +87,31 @@ class InterruptedReplacementIT {
                             .requireClear())
                     .hasMessageContaining("is still a learner, so etcd2 could not join again");
             assertThat(id(cluster)).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void aChangeThatAPausedLeaderHasSwallowedIsSentAgain() throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(directory, 3)) {
+            cluster.up();
+            ClusterState state = cluster.state();
+            String leader = state.leader().orElseThrow().name();
+            MemberState follower = MoveLeader.successor(state, leader).orElseThrow();
+            try (EtcdClient client = cluster.connect()) {
+                Membership membership =
+                        client.at(follower.endpoint().orElseThrow()).membership();
+                long id = state.leader().orElseThrow().member().id();
+                membership.list(true);
+                cluster.host(leader).services().pause("etcd");
+
+                RunningCluster.send(() -> membership.update(id, PeerUrls.parse("https://127.0.0.1:1")));
+
+                assertThat(membership.list(true).members())
+                        .flatMap(Member::peerUrls)
+                        .contains("https://127.0.0.1:1");
+            } finally {
+                cluster.host(leader).services().kill("etcd");
+            }
         }
     }
 

@@ -118,7 +118,10 @@ final class CallFailures {
             return plain;
         }
         return new Failure(
-                plain.what() + "; the write may or may not have been applied", plain.hint(), plain.exitCode());
+                plain.what() + "; the write may or may not have been applied",
+                plain.hint(),
+                plain.exitCode(),
+                Refusal.IN_DOUBT);
     }
 
     private Failure withoutDoubt(CallFailedException failure) throws InterruptedException {

@@ -54,7 +54,10 @@ enum KnownRefusal {
     BAD_TRANSFEREE("bad leader transferee", "choose a voting member: member list shows them"),
     TOO_MANY_REQUESTS("too many requests", "the cluster cannot keep up: wait, or send less"),
     CORRUPT("corrupt cluster", "the members' data differ: endpoint hashkv shows which member differs; replace it"),
-    TIMED_OUT("request timed out", "the cluster was electing or is overloaded: check endpoint status, then try again"),
+    TIMED_OUT(
+            "request timed out",
+            "the cluster was electing or is overloaded: check endpoint status, then try again",
+            Refusal.IN_DOUBT),
     WRONG_DOWNGRADE("invalid downgrade target version", "only one minor version down is possible"),
     NO_DOWNGRADE_VERSION(
             "wrong downgrade target version format", "a version is two or three numbers: downgrade validate 3.5"),

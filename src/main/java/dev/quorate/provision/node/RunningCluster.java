@@ -99,7 +99,7 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
                 change.run();
                 return;
             } catch (OperatorException e) {
-                if (attempt == MOST_ATTEMPTS || e.failure().refusal() != Refusal.UNANSWERED) {
+                if (attempt == MOST_ATTEMPTS || e.failure().refusal() != Refusal.IN_DOUBT) {
                     throw e;
                 }
             }

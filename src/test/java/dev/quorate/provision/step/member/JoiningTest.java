@@ -152,7 +152,7 @@ class JoiningTest {
 
     @Test
     void aChangeThatRaftHasDroppedIsSentAgain() throws Exception {
-        cluster.refusing(Refusal.UNANSWERED);
+        cluster.refusing(Refusal.IN_DOUBT);
 
         new AddMember(newcomer(3, 5), LivingMembers.living(cluster)).apply();
 
@@ -162,7 +162,7 @@ class JoiningTest {
     @Test
     void aPromotionWithoutAnAnswerIsSentAtMostThreeTimes() throws Exception {
         cluster.startedLearner(4, "etcd4", PEER);
-        cluster.refusing(Refusal.UNANSWERED, Refusal.UNANSWERED, Refusal.UNANSWERED, Refusal.UNANSWERED);
+        cluster.refusing(Refusal.IN_DOUBT, Refusal.IN_DOUBT, Refusal.IN_DOUBT, Refusal.IN_DOUBT);
         Step step = new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster));
 
         assertThatThrownBy(step::apply).isInstanceOf(OperatorException.class);
