@@ -59,6 +59,7 @@ public final class FakeCluster extends UnforeseenCalls {
     private boolean quorum = true;
     private String version = "3.5.16";
     private @Nullable Failure loginRefused;
+    private Optional<FakeCluster> whole = Optional.empty();
 
     /** What a member sends that is asked for a snapshot. */
     @FunctionalInterface
@@ -213,6 +214,7 @@ public final class FakeCluster extends UnforeseenCalls {
         there.unanswered.putAll(unanswered);
         there.quorum = quorum;
         there.loginRefused = loginRefused;
+        there.whole = Optional.of(this);
         return there;
     }
 
@@ -255,6 +257,10 @@ public final class FakeCluster extends UnforeseenCalls {
 
             @Override
             public MemberList promote(long id) {
+                if (whole.isPresent()) {
+                    whole.get().changes.add("at " + endpoints.getFirst().text());
+                    return whole.get().membership().promote(id);
+                }
                 refuseIfTold();
                 if (members.stream().noneMatch(member -> member.id() == id && member.learner())) {
                     throw refused(Refusal.NO_LEARNER);

@@ -18,6 +18,7 @@ import dev.quorate.time.Polling;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -77,7 +78,14 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
 
     /** Whether one of the endpoints is the leader now. */
     public static boolean isLed(EtcdClient client) {
-        return client.endpoints().stream().anyMatch(endpoint -> leads(client, endpoint));
+        return leader(client).isPresent();
+    }
+
+    /** The endpoint that is the leader now, if one is. */
+    public static Optional<Endpoint> leader(EtcdClient client) {
+        return client.endpoints().stream()
+                .filter(endpoint -> leads(client, endpoint))
+                .findFirst();
     }
 
     private static boolean leads(EtcdClient client, Endpoint endpoint) {

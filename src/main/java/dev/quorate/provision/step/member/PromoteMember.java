@@ -134,9 +134,14 @@ public final class PromoteMember implements Step {
         return find(client).filter(known -> !known.learner()).isPresent();
     }
 
+    /**
+     * Asks the leader. With authentication, a request to a follower times out: it is forwarded without the user of a client
+     * certificate, and before etcd 3.5.28 and 3.6.6 without any user.
+     */
     private static void promote(EtcdClient client, long id) {
         try {
-            RunningCluster.send(() -> client.membership().promote(id));
+            EtcdClient leader = RunningCluster.leader(client).map(client::at).orElse(client);
+            RunningCluster.send(() -> leader.membership().promote(id));
         } catch (OperatorException e) {
             if (!TRANSIENT.contains(e.failure().refusal())) {
                 throw e;

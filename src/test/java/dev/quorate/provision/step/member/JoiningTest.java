@@ -120,7 +120,7 @@ class JoiningTest {
 
         step.apply();
 
-        assertThat(cluster.changes()).containsExactly("promote 4");
+        assertThat(cluster.changes()).containsOnlyOnce("promote 4");
         assertThat(step.inspect()).isEqualTo(StepState.done("it is a voting member"));
     }
 
@@ -168,7 +168,7 @@ class JoiningTest {
         assertThatThrownBy(step::apply).isInstanceOf(OperatorException.class);
         step.apply();
 
-        assertThat(cluster.changes()).containsExactly("promote 4");
+        assertThat(cluster.changes()).containsOnlyOnce("promote 4");
     }
 
     @Test
@@ -223,8 +223,23 @@ class JoiningTest {
         assertThat(step.inspect()).isEqualTo(StepState.needed("it is a learner", List.of("member promote etcd4")));
         step.apply();
 
-        assertThat(cluster.changes()).containsExactly("promote 4");
+        assertThat(cluster.changes()).containsOnlyOnce("promote 4");
         assertThat(step.inspect()).isEqualTo(StepState.done("it is a voting member"));
+    }
+
+    @Test
+    void sendsThePromotionToTheLeader() throws Exception {
+        host.withService("etcd", State.RUNNING);
+        FakeCluster two = new FakeCluster("http://e1", "http://e2")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .startedLearner(4, "etcd4", PEER)
+                .answering("http://e1", 1, 2, 100)
+                .answering("http://e2", 2, 2, 100);
+
+        new PromoteMember(newcomer(3, 5), LivingMembers.living(two)).apply();
+
+        assertThat(two.changes()).containsExactly("at http://e2", "promote 4");
     }
 
     @Test
