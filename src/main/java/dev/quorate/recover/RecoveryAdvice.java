@@ -4,6 +4,7 @@ import dev.quorate.recover.plan.UnfinishedRecovery;
 import dev.quorate.time.DurationText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +20,14 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
 
     private static final String LOSS = "replaces the data of the members; writes that the new data lacks are lost";
 
+    /** With these, the new cluster cannot be verified. */
+    private static final Set<ClusterCondition> REPAIRED_FIRST = Set.of(
+            ClusterCondition.NO_SPACE,
+            ClusterCondition.CORRUPT,
+            ClusterCondition.DISK_FULL,
+            ClusterCondition.NETWORK_SPLIT,
+            ClusterCondition.CERTIFICATES_EXPIRED);
+
     Assessment assess() {
         if (recovery.holder().isPresent()) {
             return new Assessment(
@@ -30,11 +39,7 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
         return switch (recovery.phase()) {
             case PREPARING -> preparing();
             case REPLACING -> replacing();
-            case STARTING ->
-                first(
-                        "all members have their new data",
-                        "starts and verifies the new cluster; " + Advice.NOTHING_LOST,
-                        found.advice());
+            case STARTING -> starting();
             case VERIFIED ->
                 last("the new cluster was complete", "deletes its temporary files; " + Advice.NOTHING_LOST);
             case IN_PLACE ->
@@ -74,6 +79,14 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
                         startHosts(),
                         new Advice(
                                 line() + without, "only if those hosts are gone for good: begins again, and " + LOSS)));
+    }
+
+    private Assessment starting() {
+        String state = "all members have their new data";
+        String effect = "starts and verifies the new cluster; " + Advice.NOTHING_LOST;
+        return REPAIRED_FIRST.contains(found.condition())
+                ? last(state, "after that repair: " + effect)
+                : first(state, effect, found.advice());
     }
 
     private Assessment obsolete() {

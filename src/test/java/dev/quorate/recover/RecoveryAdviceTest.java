@@ -55,6 +55,16 @@ class RecoveryAdviceTest {
     }
 
     @Test
+    void firstRepairsWhatWouldStopTheRecoveryAgain() {
+        var full = new BrokenCluster()
+                .serving("memberID:1 alarm:NOSPACE ")
+                .serving()
+                .serving();
+
+        assertThat(commands(full, RecoveryPhase.STARTING)).containsExactly("space recover --context prod", LINE);
+    }
+
+    @Test
     void waitsForARecoveryThatIsStillRunning() {
         holder = Optional.of("recover restore of ada");
 

@@ -1,5 +1,6 @@
 package dev.quorate.recover.plan;
 
+import dev.quorate.etcd.Alarm;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.Member;
 import dev.quorate.failure.ExitCode;
@@ -56,6 +57,7 @@ final class VerifyNewCluster implements Step {
                     .collect(Collectors.toSet()));
             requireMembers(client);
             note = "cluster %x, revision %d".formatted(id, revision(client));
+            disarmOldAlarms(client);
             new WriteReadCheck(cluster.name(), nodes, cluster.clients(), cluster.settings()).apply();
         } catch (OperatorException e) {
             if (!e.failure().refusal().isAboutLogin()) {
@@ -64,6 +66,24 @@ final class VerifyNewCluster implements Step {
             note = "cluster %x; not written to, because authentication is enabled".formatted(clusterIdOnDisk());
         }
         verified = true;
+    }
+
+    /**
+     * Alarms are part of the data, so those of the old members stop the new ones. etcd raises NOSPACE again if the database is
+     * still full. Whether to serve data that may be corrupt is left to the operator.
+     */
+    private void disarmOldAlarms(EtcdClient client) {
+        List<Alarm> alarms = client.maintenance().alarms().alarms();
+        if (alarms.stream().anyMatch(alarm -> alarm.type() == Alarm.Type.CORRUPT)) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the alarm CORRUPT was raised when this data was saved, so it may have wrong values",
+                    "restore an older snapshot, or accept this data: alarm disarm --context " + cluster.name());
+        }
+        alarms.forEach(client.maintenance()::disarm);
+        if (!alarms.isEmpty()) {
+            note += "; the alarm NOSPACE of the old cluster was disarmed";
+        }
     }
 
     /** With authentication, some releases tell their status only to root. */
