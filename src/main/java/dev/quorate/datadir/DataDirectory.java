@@ -60,6 +60,13 @@ public record DataDirectory(MemberLog log, Optional<MemberDatabase> database, Op
                 .sum();
     }
 
+    /** Whether its member is a learner, according to the database. */
+    public boolean isLearner() {
+        return database.stream()
+                .flatMap(found -> found.cluster().members().stream())
+                .anyMatch(member -> member.id() == memberId() && member.learner());
+    }
+
     /** The revision of the database, without what the log has on top of it; 0 without a database. */
     public long revision() {
         return database.map(MemberDatabase::revision).orElse(0L);

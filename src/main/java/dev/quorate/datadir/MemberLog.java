@@ -37,4 +37,12 @@ public record MemberLog(
     public byte[] commitOfAll() {
         return end.record(term, vote, last.index());
     }
+
+    /**
+     * Like {@link #commitOfAll}, with one more entry that makes the member a voter. {@code --force-new-cluster} removes all other
+     * members, and etcd panics if only a learner is left.
+     */
+    public byte[] commitOfAllAndPromotion() {
+        return end.promotion(memberId, term, vote, last.index() + 1);
+    }
 }

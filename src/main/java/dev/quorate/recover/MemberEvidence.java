@@ -75,7 +75,8 @@ record MemberEvidence(
 
     /** Whether it is a voting member, as far as is known. */
     boolean votes() {
-        return state.map(MemberState::votes).orElse(true);
+        return state.map(MemberState::votes)
+                .orElseGet(() -> data().filter(DataDirectory::isLearner).isEmpty());
     }
 
     Optional<DataDirectory> data() {

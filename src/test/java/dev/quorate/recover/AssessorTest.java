@@ -28,6 +28,14 @@ class AssessorTest {
     }
 
     @Test
+    void doesNotCountAStoppedLearnerAsAVote() {
+        expect(
+                new BrokenCluster().stoppedOf(3).withoutData().withoutData().stoppedLearner(),
+                ClusterCondition.QUORUM_LOST,
+                "recover force-new-cluster prod");
+    }
+
+    @Test
     void startsAStoppedMember() {
         expect(new BrokenCluster().serving().serving().stopped(2, 9), ClusterCondition.DEGRADED, "cluster up prod");
     }

@@ -74,8 +74,22 @@ final class BrokenCluster {
 
     /** A member that ended, and its data, whose database says how many voting members the cluster had. */
     BrokenCluster stoppedOf(int voters) {
-        DataDirectory data = new DataDirectory(log(CLUSTER, 2, 10), Optional.of(database(voters)), Optional.empty());
+        DataDirectory data =
+                new DataDirectory(log(CLUSTER, 2, 10), Optional.of(database(voters, false)), Optional.empty());
         return dead(ROOM, findings(Optional.of(data), "", List.of()));
+    }
+
+    /** A member that ended, and its data, whose database says that it is a learner besides three voting members. */
+    BrokenCluster stoppedLearner() {
+        var data = new DataDirectory(log(CLUSTER, 2, 10), Optional.of(database(4, true)), Optional.empty());
+        members.add(new MemberEvidence(
+                "learner",
+                Optional.empty(),
+                true,
+                Optional.of(host(State.DEAD, ROOM)),
+                "",
+                Optional.of(findings(Optional.of(data), "", List.of()))));
+        return this;
     }
 
     /** A member that ended, and data of another cluster. */
@@ -168,7 +182,7 @@ final class BrokenCluster {
     /** A member that ended with a database of this revision. */
     BrokenCluster stoppedAt(long revision) {
         var database = new MemberDatabase(
-                revision, Optional.empty(), 20_000, database(3).cluster());
+                revision, Optional.empty(), 20_000, database(3, false).cluster());
         DataDirectory data = new DataDirectory(log(CLUSTER, 2, 10), Optional.of(database), Optional.empty());
         return dead(ROOM, findings(Optional.of(data), "", List.of()));
     }
@@ -285,10 +299,10 @@ final class BrokenCluster {
                 Optional.empty());
     }
 
-    /** The database of a cluster that had {@code voters} members. */
-    private static MemberDatabase database(int voters) {
-        List<Member> members = IntStream.rangeClosed(1, voters)
-                .mapToObj(number -> new Member(number, "etcd" + number, List.of(), List.of(), false))
+    /** The database of a cluster that had {@code size} members. */
+    private static MemberDatabase database(int size, boolean ofLearner) {
+        List<Member> members = IntStream.rangeClosed(1, size)
+                .mapToObj(number -> new Member(number, "etcd" + number, List.of(), List.of(), ofLearner && number == 1))
                 .toList();
         StoredCluster cluster =
                 new StoredCluster(Optional.empty(), 10, 2, members, false, List.of(), Map.of(), List.of(), 0);

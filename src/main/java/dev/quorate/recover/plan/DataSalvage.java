@@ -1,6 +1,8 @@
 package dev.quorate.recover.plan;
 
 import dev.quorate.datadir.LogEnd;
+import dev.quorate.datadir.MemberLog;
+import dev.quorate.etcd.EtcdVersion;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.provision.node.Node;
@@ -44,17 +46,19 @@ record DataSalvage(Survivor survivor) {
         return snapshot;
     }
 
-    /** Records in the survivor's log, or in a copy of it at {@code log}, that all its entries are committed. */
+    /** Records in the survivor's log, or in a copy of it at {@code log}, that all its entries are committed and that it votes. */
     void commit(Host host, Path log) throws InterruptedException {
-        LogEnd end = survivor.data().log().end();
+        MemberLog found = survivor.data().log();
+        LogEnd end = found.end();
         host.run(APPEND.changes(log.resolve(end.file().getFileName()), end.position())
-                        .withInput(survivor.data().log().commitOfAll()))
+                        .withInput(survivor.data().isLearner() ? found.commitOfAllAndPromotion() : found.commitOfAll()))
                 .orThrow();
     }
 
+    /** Before 3.5, the database records only the index of the last write, and a log can end with other entries. */
     private void requireAll(VerifiedSnapshot snapshot) {
         long wanted = survivor.data().lastIndex();
-        if (snapshot.lastIndex() < wanted) {
+        if (snapshot.lastIndex() < wanted && survivor.node().program().version().atLeast(new EtcdVersion(3, 5, 0))) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "etcd applied the log only up to index %d of %d".formatted(snapshot.lastIndex(), wanted),

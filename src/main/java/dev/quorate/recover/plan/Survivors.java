@@ -4,6 +4,7 @@ import dev.quorate.concurrent.ParallelWork;
 import dev.quorate.datadir.DataDirectories;
 import dev.quorate.datadir.DataDirectory;
 import dev.quorate.datadir.LogPosition;
+import dev.quorate.etcd.Quorum;
 import dev.quorate.nodeconfig.Setting;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.Node;
@@ -101,7 +102,7 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
         }
         return haveQuorum()
                 ? Optional.of(StepState.blocked(
-                        "the cluster is not lost: %d of %d members have their data".formatted(found.size(), voters),
+                        "the cluster is not lost: %d of %d members have their data".formatted(votes(), voters),
                         "start them: cluster up " + cluster))
                 : Optional.empty();
     }
@@ -115,6 +116,10 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
 
     /** Whether they can elect a leader: then the cluster is not lost, but only stopped. */
     private boolean haveQuorum() {
-        return found.size() > voters / 2;
+        return votes() >= new Quorum(voters, 0).needed();
+    }
+
+    private long votes() {
+        return found.stream().filter(survivor -> !survivor.data().isLearner()).count();
     }
 }

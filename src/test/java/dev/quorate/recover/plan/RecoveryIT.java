@@ -11,14 +11,18 @@ import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.etcd.EtcdSettings.Timeouts;
 import dev.quorate.etcd.PutRequest;
 import dev.quorate.etcd.grpc.JetcdClients;
+import dev.quorate.health.MemberState;
 import dev.quorate.operation.ClusterOperation;
+import dev.quorate.operation.ClusterUp;
 import dev.quorate.operation.PlanOptions;
 import dev.quorate.plan.PlanListener;
 import dev.quorate.plan.StepOutcome;
+import dev.quorate.provision.node.RunningCluster;
 import dev.quorate.remote.Host;
 import dev.quorate.remote.local.LocalHost;
 import dev.quorate.remote.local.Supervisor;
 import dev.quorate.snapshot.VerifiedSnapshot;
+import dev.quorate.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.SteadyWriter;
@@ -45,6 +49,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real clusters of three are rebuilt, also by consoles that are killed after every single step. */
 @Timeout(120)
@@ -161,6 +166,64 @@ class RecoveryIT {
                             .obstacles()
                             .targets())
                     .containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_7})
+    void continuesFromALearnerIfNoVotingMemberIsLeft(String version) throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(directory, 2).running(version)) {
+            List<NodeSpec> both = cluster.known().spec().members();
+            cluster.changed(spec -> spec.withMembers(both.subList(0, 1))).up();
+            try (EtcdClient client = cluster.connect()) {
+                client.keys().put(PutRequest.of(Bytes.of("kept"), Bytes.of("1")));
+            }
+            cluster.changed(spec -> spec.withMembers(both));
+            assertThatThrownBy(() -> cluster.operations()
+                            .change(
+                                    cluster.known(),
+                                    new ClusterUp(PlanOptions.NONE),
+                                    new Killing("start member"::equals)))
+                    .isInstanceOf(ConsoleKilled.class);
+            assertThat(cluster.etcd()
+                            .patience()
+                            .until(() -> cluster.state().members().stream().allMatch(MemberState::healthy)))
+                    .isTrue();
+            cluster.host("etcd2").services().stop("etcd");
+            cluster.host("etcd1").services().kill("etcd");
+            cluster.host("etcd1").files().delete(data(cluster, "etcd1"));
+
+            force(cluster, PlanListener.NONE);
+
+            assertThat(cluster.missing(List.of("kept"))).isEmpty();
+            assertThat(cluster.state().votes().healthy()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void restoresASnapshotThatWasSavedDuringASpaceAlarm() throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(directory, 1)) {
+            cluster.up();
+            Host host = cluster.host("etcd1");
+            Files.writeString(
+                    host.root().resolve("etc/etcd/etcd.conf.yml"),
+                    "quota-backend-bytes: 1\n",
+                    StandardOpenOption.APPEND);
+            host.services().restart("etcd");
+            Path file = directory.resolve("full.db");
+            try (EtcdClient client = cluster.connect()) {
+                assertThat(cluster.etcd().patience().until(() -> RunningCluster.isLed(client)))
+                        .isTrue();
+                assertThatThrownBy(() -> client.keys().put(PutRequest.of(Bytes.of("a"), Bytes.of("1"))))
+                        .hasMessageContaining("space exceeded");
+                save(client, file);
+            }
+
+            cluster.operations()
+                    .change(cluster.known(), restore(cluster, file), PlanListener.NONE)
+                    .requireClear();
+
+            assertThat(cluster.state().alarms()).isEmpty();
         }
     }
 
