@@ -56,6 +56,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
                         stages.prepareDirectories(),
                         stages.distributeCertificates(),
                         stages.recordInstallations(),
+                        CheckPeerTrust.of(cluster),
                         stages.writeConfigurations(),
                         stages.writeUnits(),
                         stages.configureFirewalls(),

@@ -1,5 +1,6 @@
 package dev.quorate.recover.plan;
 
+import dev.quorate.operation.CheckPeerTrust;
 import dev.quorate.operation.ClusterStages;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.operation.PlanOptions;
@@ -90,6 +91,7 @@ final class RestoreStages {
                 stages.prepareDirectories(),
                 stages.provideCertificates(),
                 stages.recordInstallations(),
+                CheckPeerTrust.of(cluster),
                 stages.writeConfigurations(),
                 stages.writeUnits(),
                 stages.configureFirewalls(),
