@@ -66,7 +66,7 @@ public final class StartMember extends InformedStep<State> {
         if (node.joined() && node.host().files().stat(node.data()).isEmpty()) {
             return StepState.blocked(
                     "the cluster needs the data of " + node.name() + ", but there is none in " + node.dataDirectory(),
-                    "remove the member and add it again, empty");
+                    "run recover to see how to rebuild it");
         }
         return StepState.needed(why);
     }

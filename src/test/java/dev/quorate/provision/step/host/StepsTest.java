@@ -266,7 +266,7 @@ class StepsTest {
         assertThat(new StartMember(joined()).inspect())
                 .isEqualTo(StepState.blocked(
                         "the cluster needs the data of etcd1, but there is none in /var/lib/etcd",
-                        "remove the member and add it again, empty"));
+                        "run recover to see how to rebuild it"));
         host.withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY);
         assertThat(new StartMember(joined()).inspect()).isEqualTo(StepState.needed("has died"));
     }
