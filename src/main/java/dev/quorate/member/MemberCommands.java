@@ -120,10 +120,12 @@ public final class MemberCommands implements CommandGroup {
         line.print(HexIds.ofMembers(updated, line.hex()));
     }
 
-    private void promote(Invocation line) {
+    private void promote(Invocation line) throws InterruptedException {
         long target = finder.find(line.get(WHICH));
         line.print(HexIds.ofMembers(
-                MembershipChangeView.promoted(target, membership().promote(target)), line.hex()));
+                MembershipChangeView.promoted(
+                        target, guard.forPromotion(line).membership().promote(target)),
+                line.hex()));
     }
 
     private Membership membership() {

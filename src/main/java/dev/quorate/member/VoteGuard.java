@@ -104,8 +104,7 @@ final class VoteGuard {
      */
     EtcdClient beforeRemoving(Invocation line, long id) throws InterruptedException {
         EtcdClient client = connections.client();
-        Optional<ClusterState> state =
-                line.interactive() || client.endpoints().size() > 1 ? looked() : Optional.empty();
+        Optional<ClusterState> state = lookedIfUseful(line);
         Optional<MemberState> leaving = member(state, id);
         if (state.isEmpty() || leaving.isEmpty()) {
             return client;
@@ -120,6 +119,25 @@ final class VoteGuard {
                 .findFirst()
                 .map(client::at)
                 .orElse(client);
+    }
+
+    /**
+     * The client to send a promotion with: that of the leader, if there is a choice. With authentication, a follower may forward
+     * the request without its user, so that it times out.
+     */
+    EtcdClient forPromotion(Invocation line) throws InterruptedException {
+        EtcdClient client = connections.client();
+        return lookedIfUseful(line)
+                .flatMap(ClusterState::leader)
+                .filter(MemberState::healthy)
+                .flatMap(MemberState::endpoint)
+                .map(client::at)
+                .orElse(client);
+    }
+
+    /** A script with one endpoint talks only to that, as with etcdctl. */
+    private Optional<ClusterState> lookedIfUseful(Invocation line) throws InterruptedException {
+        return line.interactive() || connections.client().endpoints().size() > 1 ? looked() : Optional.empty();
     }
 
     private static void confirmRemoval(Invocation line, MemberState leaving, Quorum now) throws InterruptedException {

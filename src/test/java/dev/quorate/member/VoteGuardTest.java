@@ -60,6 +60,13 @@ class VoteGuardTest {
     }
 
     @Test
+    void aPromotionIsSentToTheLeader() throws Exception {
+        cluster.answering("m1", 1, 2, 9).answering("m2", 2, 2, 9);
+
+        assertThat(guard().forPromotion(line().atTerminal()).endpoints()).containsExactly(new Endpoint("m2"));
+    }
+
+    @Test
     void refusesToRemoveTheOnlyVoterWithoutAsking() {
         cluster = new FakeCluster("m1")
                 .member(1, "etcd1", "m1")
