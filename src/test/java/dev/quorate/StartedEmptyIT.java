@@ -39,6 +39,9 @@ class StartedEmptyIT {
 
         cluster.host("etcd1").services().stop("etcd");
         startEmpty("etcd2", "etcd3");
+        assertThat(run("cluster up lab --yes").error())
+                .anyMatch(line -> line.contains("etcd1 has writes that the cluster lacks"));
+        assertThat(cluster.host("etcd1").services().status("etcd").alive()).isFalse();
         followAdvice("recover force-new-cluster --from etcd1");
         startEmpty("etcd1", "etcd2", "etcd3");
         followAdvice("recover restore survivor-");

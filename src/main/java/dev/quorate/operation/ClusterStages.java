@@ -26,6 +26,7 @@ import dev.quorate.provision.step.host.PrepareDirectories;
 import dev.quorate.provision.step.host.WriteProfile;
 import dev.quorate.provision.step.member.AwaitHealthy;
 import dev.quorate.provision.step.member.CheckMembers;
+import dev.quorate.provision.step.member.CheckStoppedData;
 import dev.quorate.provision.step.member.ExpectedVotes;
 import dev.quorate.provision.step.member.ParkFormerData;
 import dev.quorate.provision.step.member.ParkLeftovers;
@@ -51,7 +52,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The stages that make hosts match the cluster file. Each covers all hosts that can be worked on. An operation lists
@@ -106,6 +106,7 @@ public final class ClusterStages {
                     .map(member -> member.layout().member().name())
                     .collect(Collectors.toSet());
             steps.add(new CheckMembers(expected, onRecord, asItWas(), moving));
+            steps.add(new CheckStoppedData(nodes(cluster.current()), asItWas()));
         }
         steps.addAll(source.checks(hosts()));
         return new Stage("check hosts", Stage.Order.PARALLEL, steps);
@@ -377,16 +378,9 @@ public final class ClusterStages {
     private List<CertificateRequest> requests() {
         Map<String, Set<String>> former = formerAddresses(cluster);
         List<NodeSpec> named = spec.members().stream()
-                .map(member -> withNames(member, former.getOrDefault(member.name(), Set.of())))
+                .map(member -> member.withMoreNames(former.getOrDefault(member.name(), Set.of())))
                 .toList();
         return new ClusterCertificates(spec.withMembers(named)).plan().requests();
-    }
-
-    private static NodeSpec withNames(NodeSpec member, Set<String> more) {
-        return more.isEmpty()
-                ? member
-                : member.withNames(
-                        Stream.concat(member.names().stream(), more.stream()).toList());
     }
 
     private Optional<Path> authoritySource() {

@@ -1,8 +1,6 @@
 package dev.quorate.recover;
 
-import dev.quorate.datadir.DataDirectories;
 import dev.quorate.datadir.DataDirectory;
-import dev.quorate.nodeconfig.Setting;
 import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.MemberSteps;
 import dev.quorate.pki.store.PkiStore;
@@ -14,7 +12,6 @@ import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.schedule.ScheduleStatus;
 import dev.quorate.remote.ServiceStatus.State;
 import dev.quorate.x509.Certificate;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +44,7 @@ record MemberFindings(
         PkiStore store = cluster.pki(clock);
         List<Certificate> authorities =
                 store.hasAuthority() ? store.authorityChain().certificates() : List.of();
-        Optional<DataDirectory> data = data(node);
+        Optional<DataDirectory> data = node.readData();
         return new MemberFindings(
                 data,
                 service == State.DEAD ? LogReason.fatal(node).orElse("") : "",
@@ -57,14 +54,6 @@ record MemberFindings(
                 data.filter(DataDirectory::startable).isPresent()
                         ? Optional.empty()
                         : ScheduleStatus.of(layout).flatMap(ScheduleStatus::age).map(clock.instant()::minus));
-    }
-
-    private static Optional<DataDirectory> data(Node node) throws InterruptedException {
-        DataDirectories directories = DataDirectories.on(node.host());
-        Optional<Path> log = node.settings().path(Setting.WAL_DIR);
-        return log.isPresent()
-                ? directories.read(node.dataDirectory(), log.get())
-                : directories.read(node.dataDirectory());
     }
 
     private static List<String> differences(NodeLayout layout, boolean adopted) throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.quorate.spec;
 
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -78,5 +79,12 @@ public record NodeSpec(
                     ExitCode.BAD_ARGUMENTS, "\"" + text + "\" is not NAME=ADDRESS", "for example: etcd4=10.0.0.4");
         }
         return of(text.substring(0, equals), text.substring(equals + 1));
+    }
+
+    /** The same member with {@code more} names after its own. */
+    public NodeSpec withMoreNames(Collection<String> more) {
+        return more.isEmpty()
+                ? this
+                : withNames(Stream.concat(names().stream(), more.stream()).toList());
     }
 }

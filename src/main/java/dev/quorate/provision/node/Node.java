@@ -1,6 +1,8 @@
 package dev.quorate.provision.node;
 
 import dev.quorate.concurrent.ParallelWork;
+import dev.quorate.datadir.DataDirectories;
+import dev.quorate.datadir.DataDirectory;
 import dev.quorate.health.ClusterState;
 import dev.quorate.health.MemberState;
 import dev.quorate.nodeconfig.ConfigurationForm;
@@ -121,6 +123,16 @@ public record Node(
     /** The directory that etcd creates in its data directory when it starts for the first time. */
     public Path data() {
         return dataDirectory().resolve("member");
+    }
+
+    /** The directory of its write-ahead log. */
+    public Path logDirectory() {
+        return settings().path(Setting.WAL_DIR).orElseGet(() -> data().resolve("wal"));
+    }
+
+    /** Reads its data on its host; empty if it has none. See {@link DataDirectories#read(Path, Path)}. */
+    public Optional<DataDirectory> readData() throws InterruptedException {
+        return DataDirectories.on(host).read(dataDirectory(), logDirectory());
     }
 
     public RenderedFile configurationFile() {
