@@ -60,7 +60,10 @@ record OlderData(ClusterEvidence evidence, ClusterState state, MemberAdvice memb
                 .max(Comparator.comparingLong(Holder::revision));
     }
 
-    /** Empty if a higher revision would prove nothing: that of a running member rises, and other clusters have their own. */
+    /**
+     * Empty if a higher revision would prove nothing: other clusters have their own, and a member may have caught up since the
+     * leader was asked.
+     */
     private Optional<Long> revisionOf(MemberEvidence member, long majority) {
         MemberCondition condition = evidence.conditionOf(member);
         if (condition == MemberCondition.SERVES) {
@@ -69,33 +72,34 @@ record OlderData(ClusterEvidence evidence, ClusterState state, MemberAdvice memb
                     .map(status -> status.header().revision())
                     .filter(_ -> gap().affectsHalf());
         }
+        boolean idle = condition == MemberCondition.STOPPED || condition == MemberCondition.NO_LEADER;
         return member.data()
                 .filter(DataDirectory::startable)
                 .map(DataDirectory::revision)
-                .filter(revision -> condition == MemberCondition.STOPPED
-                        || evidence.fallenFrom().isPresent()
-                        || (condition == MemberCondition.NO_LEADER && isFarLess(majority, revision)));
+                .filter(revision -> evidence.fallenFrom().isPresent() || (idle && isFarLess(majority, revision)));
     }
 
     private Assessment held(long majority, Holder holder) {
-        List<Advice> advice =
+        List<Advice> sides =
                 List.of(new RebuildAdvice(evidence).continueFrom(holder.name()), members.rebuild(holder.name()));
+        boolean startedEmpty = evidence.fallenFrom().isPresent() || isFarLess(majority, holder.revision());
+        List<Advice> advice = new ArrayList<>();
+        restoreAbove(holder.revision()).ifPresent(advice::add);
+        advice.addAll(startedEmpty ? sides : sides.reversed());
         return assessment(
                 "%s has revision %d, the majority only %d".formatted(holder.name(), holder.revision(), majority),
-                isFarLess(majority, holder.revision()) ? advice : advice.reversed());
+                advice);
+    }
+
+    private Optional<Advice> restoreAbove(long revision) {
+        return evidence.snapshot()
+                .filter(last -> last.revision() > revision)
+                .flatMap(_ -> new RebuildAdvice(evidence).restore());
     }
 
     private Assessment gone(long revision, RevisionRecord earlier) {
         List<Advice> advice = new ArrayList<>();
-        List<MemberEvidence> unseen = evidence.members(MemberCondition.HOST_SILENT::equals);
-        if (!unseen.isEmpty()) {
-            advice.add(RebuildAdvice.startFirst(unseen));
-        }
-        advice.add(new RebuildAdvice(evidence)
-                .restore()
-                .filter(_ -> evidence.snapshot()
-                        .filter(last -> last.revision() > revision)
-                        .isPresent())
+        advice.add(restoreAbove(revision)
                 .orElse(new Advice(
                         "snapshot list" + evidence.context(),
                         "find a snapshot from before the loss, here or on the hosts, then run recover restore FILE")));
@@ -109,6 +113,12 @@ record OlderData(ClusterEvidence evidence, ClusterState state, MemberAdvice memb
     private Assessment assessment(String reason, List<Advice> advice) {
         List<String> reasons = Stream.concat(Stream.of(reason), Assessor.reasons(evidence).stream())
                 .toList();
-        return new Assessment(evidence, ClusterCondition.OLDER_DATA, reasons, advice);
+        List<MemberEvidence> unseen = evidence.members(MemberCondition.HOST_SILENT::equals);
+        Stream<Advice> first = unseen.isEmpty() ? Stream.empty() : Stream.of(RebuildAdvice.startFirst(unseen));
+        return new Assessment(
+                evidence,
+                ClusterCondition.OLDER_DATA,
+                reasons,
+                Stream.concat(first, advice.stream()).toList());
     }
 }

@@ -20,13 +20,20 @@ class OlderDataTest {
     }
 
     @Test
-    void neverStartsAMemberThatIsAheadOfTheLeader() {
-        assertThat(commands(two.stoppedAt(101))).containsExactly(REBUILD_ETCD3, FROM_ETCD3);
+    void keepsThatDataAlthoughTheEmptyClusterHasNearlyReachedItsRevision() {
+        assertThat(commands(two.stoppedAt(150).had(5000))).containsExactly(FROM_ETCD3, REBUILD_ETCD3);
     }
 
     @Test
-    void startsAMemberThatHasWhatTheLeaderHas() {
-        assertThat(commands(two.stoppedAt(100))).containsExactly("cluster up prod");
+    void prefersASnapshotThatIsNewerThanTheStoppedMember() {
+        assertThat(commands(two.stoppedAt(1000).had(5000).saved(snapshot(4000))))
+                .startsWith("recover restore a.db prod", FROM_ETCD3);
+    }
+
+    /** cluster up compares them again, in the right order. */
+    @Test
+    void aMemberThatWasReadAfterTheLeaderMayBeSlightlyAhead() {
+        assertThat(commands(two.stoppedAt(101))).containsExactly("cluster up prod");
     }
 
     @Test

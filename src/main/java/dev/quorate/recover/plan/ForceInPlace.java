@@ -1,5 +1,6 @@
 package dev.quorate.recover.plan;
 
+import dev.quorate.command.Invocation;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
 import dev.quorate.guard.Risk;
@@ -64,8 +65,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
     }
 
     @Override
-    public void begin(KnownCluster known) {
-        RecoveryOperation.super.begin(known);
+    public void done(Invocation line, KnownCluster known, PlanReport report) {
         RevisionRecord.write(known.home(), 0);
     }
 
