@@ -42,11 +42,8 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
             case STARTING -> starting();
             case VERIFIED ->
                 last("the new cluster was complete", "deletes its temporary files; " + Advice.NOTHING_LOST);
-            case IN_PLACE ->
-                first(
-                        "not all members may have joined again",
-                        "continues it; the other members copy the data of that one",
-                        found.advice());
+            case IN_PLACE -> inPlace();
+            case OBSOLETE_WHILE_REPLACING -> serves() ? obsolete() : beginAgain();
             case OBSOLETE -> obsolete();
         };
     }
@@ -64,7 +61,7 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
         if (found.condition() == ClusterCondition.HEALTHY) {
             return obsolete();
         }
-        if (found.evidence().quorum() || found.condition() == ClusterCondition.LOCKED_OUT) {
+        if (serves()) {
             return last(state, "only if you still want it: " + LOSS);
         }
         if (recovery.silent().isEmpty()) {
@@ -87,6 +84,32 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
         return REPAIRED_FIRST.contains(found.condition())
                 ? last(state, "after that repair: " + effect)
                 : first(state, effect, found.advice());
+    }
+
+    private Assessment inPlace() {
+        return found.condition() == ClusterCondition.HEALTHY
+                ? last(
+                        "all members serve; to give it up, delete " + recovery.file(),
+                        "completes it, if it had made one member the only one")
+                : first(
+                        "not all members may have joined again",
+                        "continues it; the other members copy the data of that one",
+                        found.advice());
+    }
+
+    private boolean serves() {
+        return found.evidence().quorum() || found.condition() == ClusterCondition.LOCKED_OUT;
+    }
+
+    private Assessment beginAgain() {
+        RebuildAdvice rebuilding = new RebuildAdvice(found.evidence());
+        Advice any = new Advice(
+                "recover restore FILE" + found.evidence().scope() + rebuilding.without(),
+                "begins again with the snapshot that it used, or another; " + LOSS);
+        return with(
+                ClusterCondition.RECOVERING,
+                "only some members have their new data, and it cannot be continued: it is too old, or its snapshot or the members have changed",
+                Stream.concat(Stream.of(any), rebuilding.restore().stream()));
     }
 
     private Assessment obsolete() {

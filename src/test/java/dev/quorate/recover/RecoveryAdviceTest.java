@@ -39,6 +39,14 @@ class RecoveryAdviceTest {
     }
 
     @Test
+    void beginsAgainIfAHalfDoneRestoreCannotBeContinued() {
+        assertThat(commands(
+                        new BrokenCluster().foreign().stopped(2, 9).stopped(2, 9),
+                        RecoveryPhase.OBSOLETE_WHILE_REPLACING))
+                .containsExactly("recover restore FILE prod");
+    }
+
+    @Test
     void prefersTheDataOfAMajorityThatServesAgain() {
         assertThat(commands(new BrokenCluster().serving().serving().foreign(), RecoveryPhase.REPLACING))
                 .hasSize(2)

@@ -17,7 +17,9 @@ public enum RecoveryPhase {
     /** A member continues on its original data. The command checks each time that the cluster is lost. */
     IN_PLACE,
     /** It cannot be continued: the same line would begin a new recovery. */
-    OBSOLETE;
+    OBSOLETE,
+    /** Like {@link #OBSOLETE}, but it stopped while {@link #REPLACING}. */
+    OBSOLETE_WHILE_REPLACING;
 
     /**
      * What a host has of a recovery.
@@ -41,6 +43,11 @@ public enum RecoveryPhase {
                             .filter(found -> found.data().startable())
                             .isEmpty();
         }
+    }
+
+    /** What this phase becomes when the recovery can no longer be continued. */
+    RecoveryPhase obsolete() {
+        return this == REPLACING ? OBSOLETE_WHILE_REPLACING : OBSOLETE;
     }
 
     /** Asks the hosts of {@code nodes}. */

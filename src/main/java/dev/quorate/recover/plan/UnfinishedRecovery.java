@@ -24,7 +24,7 @@ import java.util.Set;
  * @param age the time since it began
  * @param phase according to the hosts that answer
  * @param silent its members whose hosts do not answer
- * @param holder the command that is changing the cluster now, if any: usually this recovery
+ * @param holder the recovery that is running now, if any
  * @param file that records it
  */
 public record UnfinishedRecovery(
@@ -59,9 +59,11 @@ public record UnfinishedRecovery(
         return Optional.of(new UnfinishedRecovery(
                 record.request().line(),
                 Duration.between(record.begun(), clock.instant()),
-                matches(record, cluster, clock) ? phase : RecoveryPhase.OBSOLETE,
+                matches(record, cluster, clock) ? phase : phase.obsolete(),
                 List.copyOf(silent),
-                ClusterLock.holder(cluster.home()),
+                ClusterLock.holder(cluster.home())
+                        .filter(command ->
+                                command.startsWith(RestoreCluster.NAME) || command.startsWith(ForceNewCluster.NAME)),
                 cluster.home().recovery()));
     }
 
