@@ -2,25 +2,18 @@ package dev.quorate.recover.plan;
 
 import dev.quorate.plan.CheckStep;
 import dev.quorate.plan.StepState;
-import dev.quorate.provision.node.Node;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
  * Refuses to go on, before any member is stopped, if the cluster is not lost or has served again since an interrupted
  * recovery.
  *
- * @param voters number of members that the cluster had
  * @param file the snapshot of the surviving data, which an interrupted recovery may have made
  * @param journal the file that makes this recovery continue the interrupted one
  */
-record CheckSurvivors(String cluster, List<Node> nodes, int voters, Path file, Path journal) implements CheckStep {
-
-    CheckSurvivors {
-        nodes = List.copyOf(nodes);
-    }
+record CheckSurvivors(SurvivorChoice choice, Path file, Path journal) implements CheckStep {
 
     @Override
     public String title() {
@@ -29,13 +22,13 @@ record CheckSurvivors(String cluster, List<Node> nodes, int voters, Path file, P
 
     @Override
     public String target() {
-        return cluster;
+        return choice.cluster();
     }
 
     @Override
     public StepState inspect() throws InterruptedException {
-        Survivors survivors = Survivors.of(nodes, voters);
-        Optional<StepState> refusal = Files.exists(file) ? outdated(survivors) : survivors.refusal(cluster);
+        Survivors survivors = choice.read();
+        Optional<StepState> refusal = Files.exists(file) ? outdated(survivors) : choice.refusal(survivors);
         return refusal.orElseGet(StepState::done);
     }
 

@@ -34,7 +34,7 @@ record DataSalvage(Survivor survivor) {
         Host host = node.host();
         Path directory = StateDirectory.of(node, "survivor").getFirst().copied();
         Path copy = directory.resolve("data").resolve("member");
-        host.run(COPY.changes(node.data(), Survivors.log(node), directory).within(LIMIT))
+        host.run(COPY.changes(node.data(), node.logDirectory(), directory).within(LIMIT))
                 .orThrow();
         commit(host, copy.resolve("wal"));
         host.run(APPLY.changes(node.program().etcd(), directory, LIMIT.toSeconds())

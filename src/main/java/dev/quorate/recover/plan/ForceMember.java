@@ -88,10 +88,10 @@ record ForceMember(Node node, String mark, Polling patience) implements Step {
         Host host = node.host();
         host.services().stop(node.service()); // systemd may be about to restart one that has died
         host.run(DataSalvage.COPY
-                        .changes(node.data(), Survivors.log(node), copy())
+                        .changes(node.data(), node.logDirectory(), copy())
                         .within(DataSalvage.LIMIT))
                 .orThrow();
-        new DataSalvage(Survivors.look(node).orElseThrow()).commit(host, Survivors.log(node));
+        new DataSalvage(Survivors.look(node).orElseThrow()).commit(host, node.logDirectory());
         start(host);
         boolean alone = patience.until(this::isAlone);
         host.services().stop(node.service());

@@ -10,7 +10,6 @@ import dev.quorate.operation.KnownCluster;
 import dev.quorate.operation.OperationContext;
 import dev.quorate.plan.PlanReport;
 import dev.quorate.plan.Stage;
-import dev.quorate.provision.node.Node;
 import dev.quorate.spec.ClusterSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,12 +27,10 @@ final class ForceNewCluster implements RecoveryOperation {
     private Optional<Survivors> survivors = Optional.empty();
     private Optional<SalvageData> salvage = Optional.empty();
 
-    /** @param cluster its name */
-    ForceNewCluster(String cluster, Recovery recovery) {
-        this(cluster, recovery, Optional.empty());
-    }
-
-    /** @param from the member whose data is used, whatever the others have */
+    /**
+     * @param cluster its name
+     * @param from the member whose data is used, whatever the others have
+     */
     ForceNewCluster(String cluster, Recovery recovery, Optional<String> from) {
         this.cluster = cluster;
         this.recovery = recovery;
@@ -61,13 +58,11 @@ final class ForceNewCluster implements RecoveryOperation {
         RestoreStages stages = new RestoreStages(context, recovery.options(), record);
         Path file = context.home().directory().resolve("snapshots").resolve("survivor-" + record.mark() + ".db");
         int voters = voters(context.home(), context.spec());
-        List<Node> sources = stages.nodes().stream()
-                .filter(node -> from.map(node.name()::equals).orElse(true))
-                .toList();
-        SalvageData step = new SalvageData(cluster, sources, voters, file, this::found);
+        SurvivorChoice choice = new SurvivorChoice(cluster, stages.nodes(), voters, from);
+        SalvageData step = new SalvageData(choice, file, this::found);
         salvage = Optional.of(step);
         Path journal = RecoveryRecord.file(context.home());
-        Stage check = Stage.of(new CheckSurvivors(cluster, sources, voters, file, journal));
+        Stage check = Stage.of(new CheckSurvivors(choice, file, journal));
         return Stage.sequence(
                 List.of(recovery.checkLeftOut(context), check.onlyIf(!record.verified())),
                 stages.all(List.of(stages.stopMembers(), Stage.of(step)), file, recovery.bump()));
@@ -101,14 +96,12 @@ final class ForceNewCluster implements RecoveryOperation {
     private String loss(Survivors left) {
         Survivor best = left.found().getFirst();
         List<String> losses = new ArrayList<>();
-        losses.add("%s becomes a new cluster with the data of %s: %s. %s are lost"
-                .formatted(
-                        cluster,
-                        best.node().name(),
-                        best.described(),
-                        from.isPresent()
-                                ? "Writes that only the other members have"
-                                : "Later writes, which only the lost members had,"));
+        // A chosen member may still serve, and its position would change the plan's hash with every write.
+        String lost = from.isPresent()
+                ? ". Writes that only the other members have are lost"
+                : ": " + best.described() + ". Later writes, which only the lost members had, are lost";
+        losses.add("%s becomes a new cluster with the data of %s%s"
+                .formatted(cluster, best.node().name(), lost));
         losses.addAll(left.losses());
         return String.join("; ", losses);
     }

@@ -2,7 +2,6 @@ package dev.quorate.recover.plan;
 
 import dev.quorate.plan.InformedStep;
 import dev.quorate.plan.StepState;
-import dev.quorate.provision.node.Node;
 import dev.quorate.snapshot.VerifiedSnapshot;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,22 +15,17 @@ final class SalvageData extends InformedStep<Survivors> {
 
     static final String TITLE = "read surviving data";
 
-    private final String cluster;
-    private final List<Node> nodes;
-    private final int voters;
+    private final SurvivorChoice choice;
     private final Path file;
     private final Consumer<Survivors> seen;
     private Optional<VerifiedSnapshot> salvaged = Optional.empty();
 
     /**
-     * @param voters number of members that the lost cluster had
      * @param file the snapshot to write on the operator's machine
      * @param seen receives what is left of the cluster
      */
-    SalvageData(String cluster, List<Node> nodes, int voters, Path file, Consumer<Survivors> seen) {
-        this.cluster = cluster;
-        this.nodes = List.copyOf(nodes);
-        this.voters = voters;
+    SalvageData(SurvivorChoice choice, Path file, Consumer<Survivors> seen) {
+        this.choice = choice;
         this.file = file;
         this.seen = seen;
     }
@@ -43,13 +37,13 @@ final class SalvageData extends InformedStep<Survivors> {
 
     @Override
     public String target() {
-        return cluster;
+        return choice.cluster();
     }
 
     /** Once the snapshot exists, members may have their new data, which must not be compared. */
     @Override
     protected Survivors find() throws InterruptedException {
-        return Files.exists(file) ? new Survivors(List.of(), List.of(), voters) : Survivors.of(nodes, voters);
+        return Files.exists(file) ? new Survivors(List.of(), List.of(), choice.voters()) : choice.read();
     }
 
     @Override
@@ -58,12 +52,7 @@ final class SalvageData extends InformedStep<Survivors> {
             return StepState.done("saved as " + file);
         }
         seen.accept(survivors);
-        if (survivors.found().isEmpty()) {
-            List<String> reasons = new ArrayList<>(List.of("no member has data that etcd can start with"));
-            reasons.addAll(survivors.losses());
-            return StepState.blocked(String.join("; ", reasons), "restore a snapshot: recover restore FILE " + cluster);
-        }
-        Optional<StepState> refusal = survivors.refusal(cluster);
+        Optional<StepState> refusal = choice.refusal(survivors);
         if (refusal.isPresent()) {
             return refusal.get();
         }

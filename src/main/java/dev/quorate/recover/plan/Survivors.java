@@ -1,14 +1,11 @@
 package dev.quorate.recover.plan;
 
 import dev.quorate.concurrent.ParallelWork;
-import dev.quorate.datadir.DataDirectories;
 import dev.quorate.datadir.DataDirectory;
 import dev.quorate.datadir.LogPosition;
 import dev.quorate.etcd.Quorum;
-import dev.quorate.nodeconfig.Setting;
 import dev.quorate.plan.StepState;
 import dev.quorate.provision.node.Node;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -53,14 +50,7 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
 
     /** Empty if {@code node} has no data. */
     static Optional<Survivor> look(Node node) throws InterruptedException {
-        return DataDirectories.on(node.host())
-                .read(node.dataDirectory(), log(node))
-                .map(data -> new Survivor(node, data));
-    }
-
-    /** The directory of the write-ahead log of {@code node}. */
-    static Path log(Node node) {
-        return node.settings().path(Setting.WAL_DIR).orElseGet(() -> node.data().resolve("wal"));
+        return node.readData().map(data -> new Survivor(node, data));
     }
 
     /** Whether the most complete log that is left ends before that of {@code earlier}. */

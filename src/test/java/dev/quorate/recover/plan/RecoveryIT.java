@@ -94,7 +94,7 @@ class RecoveryIT {
             String survivor = loseAllButTheBest(cluster, "var");
             Map<String, String> original = sums(data(cluster, survivor));
 
-            Set<String> killedAfter = recover(cluster, new ForceNewCluster("lab", recovery()));
+            Set<String> killedAfter = recover(cluster, new ForceNewCluster("lab", recovery(), Optional.empty()));
 
             assertThat(killedAfter)
                     .contains(
@@ -229,7 +229,7 @@ class RecoveryIT {
 
     private static void force(LocalCluster cluster, PlanListener listener) {
         cluster.operations()
-                .change(cluster.known(), new ForceNewCluster("lab", recovery()), listener)
+                .change(cluster.known(), new ForceNewCluster("lab", recovery(), Optional.empty()), listener)
                 .requireClear();
     }
 

@@ -93,7 +93,7 @@ class StagedDataTest {
                 NodeSettings.NONE.with(Setting.DATA_DIR, DATA).with(Setting.WAL_DIR, DATA.resolve("log"));
         Node node = TestNode.on(host, settings);
 
-        assertThat(Survivors.log(node)).isEqualTo(DATA.resolve("log"));
+        assertThat(node.logDirectory()).isEqualTo(DATA.resolve("log"));
         assertThat(new StagedData(node, "now").log()).hasValue(STAGED.resolve("data/log"));
     }
 

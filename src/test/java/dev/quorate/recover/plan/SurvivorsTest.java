@@ -17,6 +17,23 @@ import org.junit.jupiter.api.Test;
 class SurvivorsTest {
 
     @Test
+    void aChosenMemberWithoutDataIsRefused() {
+        SurvivorChoice choice = new SurvivorChoice("prod", List.of(), 3, Optional.of("etcd1"));
+
+        assertThat(choice.refusal(new Survivors(List.of(), List.of(), 3)))
+                .contains(StepState.blocked(
+                        "etcd1 has no data that etcd can start with", "see what each member has: recover prod"));
+    }
+
+    @Test
+    void aChosenMemberIsUsedEvenIfItHasAQuorumOfItsOwn() {
+        SurvivorChoice choice = new SurvivorChoice("prod", List.of(), 3, Optional.of("etcd1"));
+
+        assertThat(choice.refusal(new Survivors(List.of(survivor(7, 9, Optional.empty())), List.of(), 1)))
+                .isEmpty();
+    }
+
+    @Test
     void areRefusedIfTheyHaveAQuorum() {
         assertThat(refusal(5, 7, 7)).isEmpty();
         assertThat(refusal(3, 7, 7)).contains("the cluster is not lost: 2 of 3 members have their data");
