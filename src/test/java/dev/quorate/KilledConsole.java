@@ -44,7 +44,8 @@ final class KilledConsole {
      *
      * @param steps how many steps of that stage are completed, if it has so many; the others may be running
      */
-    static Outcome repeat(Path home, String line, int steps) throws IOException, InterruptedException {
+    static Outcome repeat(Path home, String line, int steps, Runnable afterKill)
+            throws IOException, InterruptedException {
         List<String> killedAt = new ArrayList<>();
         Path error = home.resolve("error");
         while (true) {
@@ -67,6 +68,7 @@ final class KilledConsole {
                     return new Outcome(killedAt, console.exitValue(), Files.readString(error));
                 }
                 killedAt.add(console.inputReader().readLine());
+                afterKill.run();
             } finally {
                 console.destroyForcibly();
             }

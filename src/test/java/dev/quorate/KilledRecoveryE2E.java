@@ -139,13 +139,19 @@ class KilledRecoveryE2E {
                         .toList());
     }
 
+    private static void requireAdvice(String line) {
+        if (Files.exists(cluster.directory().resolve("journal/recovery"))) {
+            assertThat(cluster.console().run("recover").output().lines()).containsAnyOf("do: " + line, "or: " + line);
+        }
+    }
+
     private static String on(String host, String script) {
         return cluster.hosts().run(host, "sh", "-c", script);
     }
 
     /** @param step one of those after which the console must have been killed */
     private void killUntilDone(String line, String step) throws Exception {
-        KilledConsole.Outcome outcome = KilledConsole.repeat(home, line + " --yes", round);
+        KilledConsole.Outcome outcome = KilledConsole.repeat(home, line + " --yes", round, () -> requireAdvice(line));
         System.out.printf(
                 "round %d of %s: %d kills: %s%n",
                 round, line, outcome.killedAt().size(), String.join("; ", outcome.killedAt()));
