@@ -89,7 +89,7 @@ public record AuditFile(Path path) {
             if (opened.isEmpty() && rotated.isEmpty()) {
                 throw OperatorException.of(
                         ExitCode.IO,
-                        "there is no audit log at " + path,
+                        "no audit log found at " + path,
                         "a log begins with the first change; name another one with --file");
             }
             for (Path file : rotated) {

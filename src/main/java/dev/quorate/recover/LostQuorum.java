@@ -245,7 +245,7 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
                 "only if all hosts are gone for good: builds the cluster on new ones; "
                         + evidence.snapshot()
                                 .map(RebuildAdvice::losing)
-                                .orElse("there is no snapshot on this machine"));
+                                .orElse("no snapshot was found on this machine"));
         return assessment(ClusterCondition.UNKNOWN, List.of(check, restore));
     }
 
