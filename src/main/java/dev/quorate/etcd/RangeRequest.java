@@ -18,6 +18,9 @@ public record RangeRequest(
         boolean countOnly,
         ModificationBounds bounds) {
 
+    /** The linearizable read with which etcdctl checks an endpoint. Its key need not exist. */
+    public static final RangeRequest HEALTH = of(KeyRange.single(Bytes.of("health")));
+
     public enum SortTarget {
         KEY,
         VERSION,

@@ -1,10 +1,8 @@
 package dev.quorate.health;
 
-import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EndpointStatus;
 import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.RangeRequest;
 import dev.quorate.etcd.ResponseHeader;
 import dev.quorate.session.EndpointQuery;
@@ -28,7 +26,6 @@ public record RevisionGap(long newest, Map<Endpoint, Long> behind, int members) 
     public static final RevisionGap NONE = new RevisionGap(0, Map.of(), 0);
 
     private static final Duration DEADLINE = Duration.ofSeconds(2);
-    private static final RangeRequest LINEARIZABLE = RangeRequest.of(KeyRange.single(Bytes.of("health")));
 
     /**
      * Tells a gap from mere lag by a linearizable read, which includes every write that any member had applied before it. Members
@@ -53,7 +50,8 @@ public record RevisionGap(long newest, Map<Endpoint, Long> behind, int members) 
         for (Reply<ResponseHeader> reply : EndpointQuery.ask(
                 suspects,
                 DEADLINE,
-                endpoint -> client.at(endpoint).keys().range(LINEARIZABLE).header())) {
+                endpoint ->
+                        client.at(endpoint).keys().range(RangeRequest.HEALTH).header())) {
             reply.value().filter(older).ifPresent(header -> behind.put(reply.endpoint(), header.revision()));
         }
         return new RevisionGap(newest.revision(), behind, members.size());

@@ -2,10 +2,8 @@ package dev.quorate.maintenance;
 
 import dev.quorate.etcd.Alarm;
 import dev.quorate.etcd.AlarmList;
-import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.RangeRequest;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.Failure;
@@ -23,9 +21,6 @@ import java.util.List;
  * @param error what is wrong; empty if the endpoint is healthy
  */
 record EndpointHealth(Endpoint endpoint, Duration took, String error) {
-
-    /** The key that etcdctl reads. It need not exist. */
-    private static final Bytes PROBED = Bytes.of("health");
 
     /** Time limit for asking a member why it is not ready. */
     private static final Duration MOMENT = Duration.ofSeconds(1);
@@ -46,7 +41,7 @@ record EndpointHealth(Endpoint endpoint, Duration took, String error) {
     /** Reads the key. The error that permission is denied is healthy too, because a quorum decided it. */
     private static void read(EtcdClient alone, Endpoint endpoint) {
         try {
-            alone.keys().range(RangeRequest.of(KeyRange.single(PROBED)));
+            alone.keys().range(RangeRequest.HEALTH);
         } catch (OperatorException e) {
             if (e.failure().refusal() != Refusal.NOT_PERMITTED) {
                 throw explained(e, alone, endpoint);

@@ -105,8 +105,9 @@ public final class ClusterStages {
                     .filter(ClusterStages::moves)
                     .map(member -> member.layout().member().name())
                     .collect(Collectors.toSet());
-            steps.add(new CheckMembers(expected, onRecord, asItWas(), moving));
-            steps.add(new CheckStoppedData(nodes(cluster.current()), asItWas()));
+            RunningCluster running = asItWas();
+            steps.add(new CheckMembers(expected, onRecord, running, moving));
+            steps.add(new CheckStoppedData(nodes(cluster.current()), running));
         }
         steps.addAll(source.checks(hosts()));
         return new Stage("check hosts", Stage.Order.PARALLEL, steps);

@@ -46,9 +46,13 @@ record RebuildAdvice(ClusterEvidence evidence) {
 
     /** The flags that leave out members whose hosts do not answer. */
     String without() {
-        return evidence.members(MemberCondition.HOST_SILENT::equals).stream()
-                .map(member -> " --without " + member.name())
-                .collect(Collectors.joining());
+        return without(evidence.members(MemberCondition.HOST_SILENT::equals).stream()
+                .map(MemberEvidence::name)
+                .toList());
+    }
+
+    static String without(List<String> members) {
+        return members.stream().map(name -> " --without " + name).collect(Collectors.joining());
     }
 
     static String losing(LastSnapshot snapshot) {

@@ -5,7 +5,6 @@ import dev.quorate.time.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -67,8 +66,7 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
         if (recovery.silent().isEmpty()) {
             return first(state, "continues it: " + LOSS, List.of());
         }
-        String without =
-                recovery.silent().stream().map(name -> " --without " + name).collect(Collectors.joining());
+        String without = RebuildAdvice.without(recovery.silent());
         return with(
                 ClusterCondition.RECOVERING,
                 state,

@@ -1,10 +1,8 @@
 package dev.quorate.recover;
 
-import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.Endpoint;
 import dev.quorate.etcd.EtcdClient;
 import dev.quorate.etcd.EtcdSettings;
-import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.RangeRequest;
 import dev.quorate.failure.Failure;
 import dev.quorate.failure.OperatorException;
@@ -118,9 +116,7 @@ record ServingEvidence(
                 .certificate()
                 .flatMap(
                         file -> PemFiles.certificates(file).getFirst().subject().commonName());
-        return failureOf(() -> client.keys()
-                        .range(RangeRequest.of(KeyRange.single(Bytes.of("health")))
-                                .withSerializable(true)))
+        return failureOf(() -> client.keys().range(RangeRequest.HEALTH.withSerializable(true)))
                 .filter(failure -> failure.refusal().isAboutLogin())
                 .filter(_ -> user.isEmpty()
                         || failureOf(() -> client.access().rolesOf(user.get())).isPresent());

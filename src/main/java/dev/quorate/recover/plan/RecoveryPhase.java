@@ -1,5 +1,6 @@
 package dev.quorate.recover.plan;
 
+import dev.quorate.datadir.DataDirectory;
 import dev.quorate.provision.node.Node;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,10 +39,8 @@ public enum RecoveryPhase {
         }
 
         private static boolean isDamaged(Node node) throws InterruptedException {
-            return !node.host().services().status(node.service()).alive()
-                    && Survivors.look(node)
-                            .filter(found -> found.data().startable())
-                            .isEmpty();
+            return !node.status().alive()
+                    && node.readData().filter(DataDirectory::startable).isEmpty();
         }
     }
 

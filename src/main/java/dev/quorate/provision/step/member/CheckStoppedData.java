@@ -1,9 +1,7 @@
 package dev.quorate.provision.step.member;
 
 import dev.quorate.datadir.DataDirectory;
-import dev.quorate.etcd.Bytes;
 import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.RangeRequest;
 import dev.quorate.etcd.ResponseHeader;
 import dev.quorate.failure.OperatorException;
@@ -67,9 +65,7 @@ public record CheckStoppedData(List<Node> nodes, RunningCluster cluster) impleme
     private static boolean isAhead(Node node, EtcdClient client) throws InterruptedException {
         try {
             Optional<DataDirectory> data = node.readData();
-            ResponseHeader now = client.keys()
-                    .range(RangeRequest.of(KeyRange.single(Bytes.of("health"))))
-                    .header();
+            ResponseHeader now = client.keys().range(RangeRequest.HEALTH).header();
             return data.filter(found -> found.clusterId() == now.clusterId() && found.revision() > now.revision())
                     .isPresent();
         } catch (OperatorException _) {
