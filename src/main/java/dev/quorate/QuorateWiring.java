@@ -4,6 +4,7 @@ import dev.quorate.access.AccessFeature;
 import dev.quorate.authority.AuthorityFeature;
 import dev.quorate.check.CheckFeature;
 import dev.quorate.cluster.ClusterFeature;
+import dev.quorate.cluster.StatusFeature;
 import dev.quorate.context.ContextFeature;
 import dev.quorate.doctor.DoctorFeature;
 import dev.quorate.drill.DrillFeature;
@@ -44,22 +45,17 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
         SharedServices shared = new SharedServices(
                 start.environment(), clock, new JetcdClients(), questions, new HostQuestions(questions));
         SnapshotFeature snapshots = new SnapshotFeature(shared);
-        ClusterFeature clusters = new ClusterFeature(
-                shared,
-                snapshots::save,
-                snapshots::lastSaved,
-                new UpgradeFeature(shared, snapshots::save)::resume,
-                new AuthorityFeature(shared)::resume);
+        StatusFeature status = new StatusFeature(shared, snapshots::lastSaved);
         Jobs jobs = new Jobs(shared::sessions, questions, clock);
         return new QuorateWiring(
                 shared,
                 new ConsoleWiring(
-                        shared, questions, features(shared, snapshots, clusters, jobs), clusters::versions, jobs));
+                        shared, questions, features(shared, snapshots, status, jobs), status::versions, jobs));
     }
 
     /** The features, in the order in which help lists their commands. */
     private static List<Feature> features(
-            SharedServices shared, SnapshotFeature snapshots, ClusterFeature clusters, Jobs jobs) {
+            SharedServices shared, SnapshotFeature snapshots, StatusFeature status, Jobs jobs) {
         return List.of(
                 new ContextFeature(shared),
                 new KvFeature(shared),
@@ -67,9 +63,10 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new LeaseFeature(shared),
                 new LockFeature(shared),
                 new KubeFeature(shared),
-                new MemberFeature(shared),
+                new MemberFeature(shared, snapshots::save),
                 new AccessFeature(shared, AuthWatchdogMain.command()),
-                clusters,
+                clusters(shared, snapshots, status),
+                status,
                 new UpgradeFeature(shared, snapshots::save),
                 new DoctorFeature(shared, snapshots::last),
                 new TopFeature(
@@ -80,13 +77,22 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new MirrorFeature(shared),
                 snapshots,
                 new RecoverFeature(shared, snapshots::last),
-                new RecoveryPlansFeature(shared),
+                new RecoveryPlansFeature(shared, snapshots::save),
                 new SpaceFeature(shared, snapshots::save),
                 new AuthorityFeature(shared),
                 new HostsFeature(shared),
                 new TimelineFeature(shared),
                 new SandboxFeature(shared),
                 new DrillFeature(shared, snapshots::save, UpgradeFeature::withVersion));
+    }
+
+    private static Feature clusters(SharedServices shared, SnapshotFeature snapshots, StatusFeature status) {
+        return new ClusterFeature(
+                shared,
+                snapshots::save,
+                status::print,
+                new UpgradeFeature(shared, snapshots::save)::resume,
+                new AuthorityFeature(shared)::resume);
     }
 
     @Override

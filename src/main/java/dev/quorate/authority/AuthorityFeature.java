@@ -27,8 +27,7 @@ public record AuthorityFeature(SharedServices shared) implements Feature {
                         new KnownMembers(shared.sessions(), shared.connections()),
                         shared.passphrases(),
                         this::install),
-                new RotationCommands(shared),
-                new CertificateRecoveryCommands(shared));
+                new RotationCommands(shared));
     }
 
     private void install(Invocation line, Optional<PendingRenewal> renewal) throws Exception {

@@ -15,14 +15,14 @@ import dev.quorate.spec.ClusterCertificates;
 import java.util.List;
 
 /** {@code recover certificates}. */
-final class CertificateRecoveryCommands implements CommandGroup {
+public final class CertificateRecoveryCommands implements CommandGroup {
     private static final Flag<Boolean> NEW_CA = Flag.bool(
             "new-ca", "creates a new CA if the key of the old one is lost; all clients then need new certificates");
 
     private final SharedServices shared;
     private final ClusterChoice choice;
 
-    CertificateRecoveryCommands(SharedServices shared) {
+    public CertificateRecoveryCommands(SharedServices shared) {
         this.shared = shared;
         this.choice = new ClusterChoice(shared.home(), shared.sessions());
     }

@@ -35,8 +35,6 @@ import java.util.function.Supplier;
 /** {@code cluster plan}, {@code up}, {@code drift}, {@code restart} and {@code down}. */
 public final class ClusterCommands implements CommandGroup {
 
-    static final Flag<Boolean> PARK =
-            Flag.bool("park", "moves aside existing data of a different etcd in a member's data directory");
     private static final Flag<Boolean> FULL = Flag.bool("full", "shows new files in full, and each host separately");
     private static final Flag<List<String>> MEMBERS = Flag.repeated(
             "member",
@@ -53,14 +51,14 @@ public final class ClusterCommands implements CommandGroup {
     private final Supplier<OperationRunner> operations;
     private final Supplier<Passphrases> passphrases;
     private final Supplier<ClusterContexts> contexts;
-    private final ClusterStatus status;
+    private final CommandSpec.Handler status;
 
     public ClusterCommands(
             ClusterChoice choice,
             Supplier<OperationRunner> operations,
             Supplier<Passphrases> passphrases,
             Supplier<ClusterContexts> contexts,
-            ClusterStatus status) {
+            CommandSpec.Handler status) {
         this.choice = choice;
         this.operations = operations;
         this.passphrases = passphrases;
@@ -73,13 +71,17 @@ public final class ClusterCommands implements CommandGroup {
         return List.of(
                 command(choice, "plan", "Shows the changes that 'cluster up' would make", Effect.READS)
                         .example("cluster plan prod")
-                        .flags(PARK, RollingFlags.OUTAGE, FULL)
+                        .flags(MemberChanges.PARK, RollingFlags.OUTAGE, FULL)
                         .details(ClusterHelp.PLAN)
                         .explainable()
                         .runs(this::plan),
                 command(choice, "up", "Builds the cluster on its hosts, or repairs what is missing", Effect.DISRUPTS)
                         .example("cluster up prod")
-                        .flags(PARK, RollingFlags.OUTAGE, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                        .flags(
+                                MemberChanges.PARK,
+                                RollingFlags.OUTAGE,
+                                PassphraseFlags.FILE,
+                                PassphraseFlags.ENVIRONMENT)
                         .flags(PlanHash.APPROVE)
                         .details(ClusterHelp.UP)
                         .runs(this::up),
@@ -121,7 +123,9 @@ public final class ClusterCommands implements CommandGroup {
 
     private PlanOptions options(Invocation line) {
         return new PlanOptions(
-                line.get(PARK), line.get(RollingFlags.OUTAGE), passphrases.get().once(line));
+                line.get(MemberChanges.PARK),
+                line.get(RollingFlags.OUTAGE),
+                passphrases.get().once(line));
     }
 
     private void drift(Invocation line) {
@@ -176,9 +180,7 @@ public final class ClusterCommands implements CommandGroup {
                 .use(name, operations.get().connection(cluster))
                 .ifPresent(
                         before -> line.note("switched from " + before + " to " + name + "; to go back: use " + before));
-        StatusReport report = status.lookFromNowOn();
-        line.print(report.view());
-        report.problems().forEach(line::note);
+        status.run(line);
     }
 
     private void restart(Invocation line) throws Exception {

@@ -2,36 +2,31 @@ package dev.quorate.cluster;
 
 import dev.quorate.cluster.lint.SystemResolver;
 import dev.quorate.command.CommandGroup;
+import dev.quorate.command.CommandSpec;
 import dev.quorate.command.CompletionKind;
 import dev.quorate.etcd.EtcdSettings;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.ChangeOrder;
 import dev.quorate.operation.ClusterChoice;
-import dev.quorate.operation.ClusterHome;
-import dev.quorate.operation.SeenSchedule;
 import dev.quorate.operation.SnapshotTaker;
-import dev.quorate.output.View;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Commands for whole clusters: their files, their state, and changes to them.
+ * Commands for whole clusters: their files, and changes to them.
  *
- * @param lastSaved when the newest snapshot of a cluster on this machine was saved
+ * @param status prints the status of the cluster that later lines will use
  * @param versionChanges continues upgrades and downgrades
  * @param rotations continues the rotation of a CA
  */
 public record ClusterFeature(
         SharedServices shared,
         SnapshotTaker snapshots,
-        Function<String, Optional<Instant>> lastSaved,
+        CommandSpec.Handler status,
         ChangeOrder.Handler versionChanges,
         ChangeOrder.Handler rotations)
         implements Feature {
@@ -40,11 +35,8 @@ public record ClusterFeature(
 
     @Override
     public List<CommandGroup> commands() {
-        ClusterStatus status = new ClusterStatus(
-                shared.sessions(), shared.connections(), shared.clock(), this::backups, shared.sizes());
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
-        MemberChanges changes =
-                new MemberChanges(choice, shared::operations, shared::passphrases, shared::clusterContexts, snapshots);
+        MemberChanges changes = shared.memberChanges(snapshots);
         ClusterCommands clusters =
                 new ClusterCommands(choice, shared::operations, shared::passphrases, shared::clusterContexts, status);
         return List.of(
@@ -52,7 +44,6 @@ public record ClusterFeature(
                 new ClusterExchangeCommands(
                         shared.home(), shared.sessions(), shared.thisMachine(), shared.clusterContexts()::connection),
                 adoptCommands(),
-                new StatusCommands(status),
                 clusters,
                 new RollingCommands(choice, shared::operations, kind -> switch (kind) {
                     case UP -> clusters::apply;
@@ -61,15 +52,7 @@ public record ClusterFeature(
                     case ROTATE_CA -> rotations;
                 }),
                 new ResizeCommands(changes),
-                new RebuildCommands(changes),
                 new MigrateCommands(changes));
-    }
-
-    private KnownBackups backups(String cluster) {
-        return new KnownBackups(
-                lastSaved.apply(cluster),
-                SeenSchedule.of(new ClusterHome(shared.home().cluster(cluster))),
-                shared.clock().instant());
     }
 
     private CommandGroup adoptCommands() {
@@ -90,10 +73,5 @@ public record ClusterFeature(
     public Map<CompletionKind, Supplier<List<String>>> names() {
         NamesInFiles names = new NamesInFiles(shared.home(), shared.sessions());
         return Map.of(CompletionKind.CLUSTER, names::clusters, CompletionKind.HOST, names::members);
-    }
-
-    /** The version of etcd that each member of the session's cluster runs. */
-    public View versions() throws InterruptedException {
-        return new ClusterVersions(shared.sessions(), shared.connections()).look();
     }
 }

@@ -51,7 +51,7 @@ final class MigrateCommands implements CommandGroup {
                       cluster migrate etcd1=10.0.1.1 prod\
                     """)
                 .arguments(MEMBERS)
-                .flags(ClusterChoice.FILE, ClusterCommands.PARK, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                .flags(ClusterChoice.FILE, MemberChanges.PARK, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
                 .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE)
                 .runs(this::migrate));
     }

@@ -16,7 +16,7 @@ import dev.quorate.spec.NodeSpec;
 import java.util.List;
 
 /** {@code recover member}. */
-record RebuildCommands(MemberChanges changes) implements CommandGroup {
+public record RebuildCommands(MemberChanges changes) implements CommandGroup {
     private static final String NAME = "recover member";
     private static final Argument<String> MEMBER = Argument.required(
             "member",

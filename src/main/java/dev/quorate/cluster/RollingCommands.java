@@ -65,7 +65,7 @@ record RollingCommands(
                                 Effect.DISRUPTS)
                         .details(RESUME)
                         .flags(
-                                ClusterCommands.PARK,
+                                MemberChanges.PARK,
                                 RollingFlags.OUTAGE,
                                 PassphraseFlags.FILE,
                                 PassphraseFlags.ENVIRONMENT)

@@ -2,15 +2,18 @@ package dev.quorate.feature;
 
 import dev.quorate.audit.AuditLog;
 import dev.quorate.audit.Auditor;
+import dev.quorate.cluster.MemberChanges;
 import dev.quorate.concurrent.Lazy;
 import dev.quorate.etcd.EtcdClientFactory;
 import dev.quorate.health.SizeLog;
 import dev.quorate.operation.ApiOperationRunner;
+import dev.quorate.operation.ClusterChoice;
 import dev.quorate.operation.ClusterHosts;
 import dev.quorate.operation.LocalClusterHosts;
 import dev.quorate.operation.LostHosts;
 import dev.quorate.operation.OperationRunner;
 import dev.quorate.operation.OperationTools;
+import dev.quorate.operation.SnapshotTaker;
 import dev.quorate.operation.SshClusterHosts;
 import dev.quorate.passphrase.AuthorityKeyring;
 import dev.quorate.passphrase.Passphrases;
@@ -205,6 +208,16 @@ public final class SharedServices implements AutoCloseable {
 
     public Passphrases passphrases() {
         return passphrases.get();
+    }
+
+    /** What commands need that replace, move, add or remove members. */
+    public MemberChanges memberChanges(SnapshotTaker snapshots) {
+        return new MemberChanges(
+                new ClusterChoice(home(), sessions()),
+                this::operations,
+                this::passphrases,
+                this::clusterContexts,
+                snapshots);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.quorate.operation;
 
 import dev.quorate.failure.OperatorException;
-import dev.quorate.provision.step.host.KeepRecord;
 import dev.quorate.spec.ClusterSpec;
 import dev.quorate.spec.file.ClusterDocument;
 import dev.quorate.spec.file.ClusterFile;
@@ -51,15 +50,6 @@ final class AppliedFile {
     /** Records {@code document} as the file that the hosts match. */
     static void keep(ClusterHome home, ClusterDocument document) {
         ClusterFile.write(home.applied(), document.text(), true);
-    }
-
-    /** The step that records the cluster file as the one that the hosts match. */
-    static KeepRecord recording(OperationContext cluster) {
-        return new KeepRecord(
-                cluster.tools().here(),
-                "record new addresses",
-                cluster.home().applied(),
-                Optional.of(cluster.cluster().document().text()));
     }
 
     /** Records the saved copy of the file, which is about to be replaced, unless there is a record. */

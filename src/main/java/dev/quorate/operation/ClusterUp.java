@@ -8,6 +8,7 @@ import dev.quorate.plan.Step;
 import dev.quorate.provision.node.HostNeeds;
 import dev.quorate.provision.node.NodeLayout;
 import dev.quorate.provision.step.host.CheckHost;
+import dev.quorate.provision.step.host.KeepRecord;
 import dev.quorate.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +84,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
         }
         ClusterStages stages = new ClusterStages(cluster.moved(), options);
         return List.of(
-                Stage.of(AppliedFile.recording(cluster)),
+                Stage.of(recordApplied(cluster)),
                 stages.issueCertificates(),
                 stages.distributeCertificates(),
                 stages.recordInstallations());
@@ -134,5 +135,14 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
             RevisionRecord.write(cluster.home(), 0);
         }
         ending.of(line, cluster);
+    }
+
+    /** The step that records the cluster file as the one that the hosts match. */
+    private static KeepRecord recordApplied(OperationContext cluster) {
+        return new KeepRecord(
+                cluster.tools().here(),
+                "record new addresses",
+                cluster.home().applied(),
+                Optional.of(cluster.cluster().document().text()));
     }
 }

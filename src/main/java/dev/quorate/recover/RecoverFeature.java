@@ -4,6 +4,7 @@ import dev.quorate.command.CommandGroup;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.operation.LastSnapshot;
+import dev.quorate.timeline.TimelineCommands;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,7 +20,10 @@ public record RecoverFeature(SharedServices shared, Function<String, Optional<La
     @Override
     public List<CommandGroup> commands() {
         AssessedClusters clusters = new AssessedClusters(shared);
-        return List.of(new RecoverCommands(clusters, collector(), archive(), shared.auditor()), new RunbookCommands());
+        return List.of(
+                new RecoverCommands(clusters, collector(), archive(), shared.auditor()),
+                new RunbookCommands(),
+                new TimelineCommands(shared.home(), shared.sessions(), shared.clock()));
     }
 
     private EvidenceArchive archive() {

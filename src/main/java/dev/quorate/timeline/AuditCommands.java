@@ -1,25 +1,18 @@
 package dev.quorate.timeline;
 
-import dev.quorate.audit.AuditEntry;
 import dev.quorate.audit.AuditFile;
 import dev.quorate.audit.ChainReport;
 import dev.quorate.command.Argument;
 import dev.quorate.command.BadValueException;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.command.CommandSpec;
-import dev.quorate.command.CompletionKind;
 import dev.quorate.command.Flag;
 import dev.quorate.command.Invocation;
 import dev.quorate.command.ValueType;
 import dev.quorate.command.ValueTypes;
 import dev.quorate.failure.ExitCode;
 import dev.quorate.failure.OperatorException;
-import dev.quorate.operation.ClusterChoice;
 import dev.quorate.session.QuorateHome;
-import dev.quorate.session.Sessions;
-import dev.quorate.spec.file.ClusterFiles;
-import dev.quorate.time.DurationText;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,35 +20,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** {@code audit show}, {@code audit verify} and {@code recover timeline}. */
-record AuditCommands(QuorateHome home, Sessions sessions, Clock clock) implements CommandGroup {
+/** {@code audit show} and {@code audit verify}. */
+record AuditCommands(QuorateHome home, Clock clock) implements CommandGroup {
 
-    private static final ValueType<String> CLUSTER =
-            ValueTypes.TEXT.named("name").completing(CompletionKind.CONTEXT);
     private static final Argument<Optional<String>> ANY_CLUSTER =
-            Argument.optional("name", CLUSTER, "the cluster (default: all)");
-    private static final Argument<Optional<String>> ONE_CLUSTER =
-            Argument.optional("name", CLUSTER, "the cluster (default: the one in use)");
-    private static final Flag<Optional<Path>> FILE = Flag.optional(
-            "file",
-            ValueType.of("file", Path::of).completing(CompletionKind.FILE),
-            "the audit log (default: audit.jsonl in quorate's home directory)");
+            Argument.optional("name", AuditFlags.CLUSTER, "the cluster (default: all)");
     private static final Flag<Optional<Duration>> SINCE =
             Flag.optional("since", ValueTypes.DURATION, "only entries younger than this: 2h, 7d");
-    private static final Flag<Duration> PERIOD =
-            Flag.value("since", ValueTypes.DURATION, Duration.ofDays(1), "how far to go back: 2h, 7d");
     private static final Flag<Integer> LIMIT = Flag.value(
                     "limit", ValueTypes.COUNT, 50, "maximum number of entries; the newest are shown")
             .shortName('n');
-    private static final Flag<Boolean> ALL =
-            Flag.bool("all", "includes lines that only read, and each command on a host");
     private static final Flag<Optional<String>> HASH = Flag.optional(
             "hash",
             ValueType.of("hash", AuditCommands::hash),
             "the last hash of an earlier check, which the log must still contain");
-
-    /** Keeps the memory of a timeline bounded. */
-    private static final int LONGEST_TIMELINE = 20_000;
 
     @Override
     public List<CommandSpec> commands() {
@@ -68,7 +46,7 @@ record AuditCommands(QuorateHome home, Sessions sessions, Clock clock) implement
                           audit show prod --since 2h --all\
                         """)
                         .arguments(ANY_CLUSTER)
-                        .flags(SINCE, LIMIT, ALL, FILE)
+                        .flags(SINCE, LIMIT, AuditFlags.ALL, AuditFlags.FILE)
                         .runs(this::show),
                 CommandSpec.named("audit verify", "Checks that no entry of the audit log was changed or removed")
                         .details("""
@@ -78,24 +56,13 @@ record AuditCommands(QuorateHome home, Sessions sessions, Clock clock) implement
                         continues over all these files. To start a new log, move audit.jsonl* away.
                           audit verify\
                         """)
-                        .flags(HASH, FILE)
-                        .runs(this::verify),
-                CommandSpec.named("recover timeline", "Writes what was found and done in an incident as Markdown")
-                        .group("Recovery")
-                        .details("""
-                        Lists from the audit log what recover found, each command that changed the cluster, and its \
-                        steps, with times and results. Needs no connection to the cluster.
-                          recover timeline
-                          recover timeline prod --since 3h > incident.md\
-                        """)
-                        .arguments(ONE_CLUSTER)
-                        .flags(PERIOD, ALL, FILE)
-                        .runs(this::timeline));
+                        .flags(HASH, AuditFlags.FILE)
+                        .runs(this::verify));
     }
 
     private void show(Invocation line) {
         Instant since = line.get(SINCE).map(clock.instant()::minus).orElse(Instant.MIN);
-        AuditQuery query = new AuditQuery(line.get(ANY_CLUSTER), since, line.get(ALL), line.get(LIMIT));
+        AuditQuery query = new AuditQuery(line.get(ANY_CLUSTER), since, line.get(AuditFlags.ALL), line.get(LIMIT));
         line.print(new AuditView(query.on(file(line), line::note)));
     }
 
@@ -111,30 +78,8 @@ record AuditCommands(QuorateHome home, Sessions sessions, Clock clock) implement
         line.print(new ChainView(report));
     }
 
-    private void timeline(Invocation line) {
-        String cluster = line.get(ONE_CLUSTER).orElseGet(this::clusterInUse);
-        AuditQuery query = new AuditQuery(
-                Optional.of(cluster), clock.instant().minus(line.get(PERIOD)), line.get(ALL), LONGEST_TIMELINE);
-        List<AuditEntry> entries = query.on(file(line), line::note);
-        if (entries.isEmpty()) {
-            throw OperatorException.of(
-                    ExitCode.ERROR,
-                    "nothing was recorded for %s in the last %s"
-                            .formatted(cluster, DurationText.text(line.get(PERIOD))),
-                    "go further back with --since, or list all clusters' entries with: audit show");
-        }
-        line.print(new TimelineView(cluster, entries));
-    }
-
-    private String clusterInUse() {
-        return new ClusterChoice(home, sessions)
-                .fileInUse()
-                .map(ClusterFiles::nameOf)
-                .orElseGet(() -> sessions.current().shownName());
-    }
-
     private AuditFile file(Invocation line) {
-        return new AuditFile(line.get(FILE).orElseGet(home::audit));
+        return new AuditFile(line.get(AuditFlags.FILE).orElseGet(home::audit));
     }
 
     private static String hash(String word) throws BadValueException {

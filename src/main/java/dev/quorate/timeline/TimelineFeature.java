@@ -10,6 +10,6 @@ public record TimelineFeature(SharedServices shared) implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
-        return List.of(new AuditCommands(shared.home(), shared.sessions(), shared.clock()));
+        return List.of(new AuditCommands(shared.home(), shared.clock()));
     }
 }

@@ -1,15 +1,21 @@
 package dev.quorate.recover.plan;
 
+import dev.quorate.authority.CertificateRecoveryCommands;
+import dev.quorate.cluster.RebuildCommands;
 import dev.quorate.command.CommandGroup;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.operation.SnapshotTaker;
 import java.util.List;
 
-/** Commands that rebuild a lost cluster. */
-public record RecoveryPlansFeature(SharedServices shared) implements Feature {
+/** Commands that repair a member, certificates or a lost cluster. */
+public record RecoveryPlansFeature(SharedServices shared, SnapshotTaker snapshots) implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
-        return List.of(new RecoveryCommands(shared));
+        return List.of(
+                new RebuildCommands(shared.memberChanges(snapshots)),
+                new RecoveryCommands(shared),
+                new CertificateRecoveryCommands(shared));
     }
 }
