@@ -292,7 +292,7 @@
           <include>fetch-etcd</include>
           <include>lib/packages.sh</include>
         </includes>
-        <targetPath>dev/quorate/provision/binary</targetPath>
+        <targetPath>dev/quorate/change/binary</targetPath>
       </resource>
     </resources>
     <plugins>

@@ -6,7 +6,7 @@ _quorate_at() { # what may stand at a place among the command words
     words=() also=() flags=() kinds=()
     case $1 in
     '')
-        words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status recover doctor top endpoint alarm downgrade check make-mirror snapshot runbook tree defrag space pki host on audit sandbox drill history help options version clear jobs fg stop completion wait assert record every explain export-as run exit)
+        words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status doctor top endpoint alarm downgrade check make-mirror snapshot recover runbook tree defrag space pki host on audit sandbox drill history help options version clear jobs fg stop completion wait assert record every explain export-as run exit)
         also=(compact)
         flags=(--command --set --keep-going --echo --version)
         kinds=('--command=' '-c=' '--set=')
@@ -342,44 +342,6 @@ _quorate_at() { # what may stand at a place among the command words
     status)
         flags=(--live)
         ;;
-    recover)
-        words=(member collect restore force-new-cluster auth certificates timeline)
-        also=(assess)
-        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
-        ;;
-    'recover member')
-        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
-        ;;
-    'recover collect')
-        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env --to)
-        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
-        ;;
-    'recover restore')
-        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
-        ;;
-    'recover force-new-cluster')
-        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve --from --in-place)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--from=live' '--in-place=live' '1=live')
-        ;;
-    'recover auth')
-        flags=(--file --passphrase-file --passphrase-env --new-password-file --new-password-env --approve)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--new-password-file=file' '--new-password-env=' '--approve=' '1=live')
-        ;;
-    'recover certificates')
-        flags=(--file --new-ca --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
-        ;;
-    'recover timeline')
-        flags=(--since --all --file)
-        kinds=('--since=' '--file=file' '1=live')
-        ;;
-    'recover assess')
-        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env)
-        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
-        ;;
     doctor)
         flags=(--period --no-hosts --sudo-password-file --sudo-password-env)
         kinds=('--period=' '--sudo-password-file=file' '--sudo-password-env=')
@@ -499,6 +461,44 @@ _quorate_at() { # what may stand at a place among the command words
     'snapshot schedule remove')
         flags=(--file --sudo-password-file --sudo-password-env --member --approve)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--approve=' '1=live')
+        ;;
+    recover)
+        words=(collect timeline member restore force-new-cluster auth certificates)
+        also=(assess)
+        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        ;;
+    'recover collect')
+        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env --to)
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
+        ;;
+    'recover timeline')
+        flags=(--since --all --file)
+        kinds=('--since=' '--file=file' '1=live')
+        ;;
+    'recover member')
+        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
+        ;;
+    'recover restore')
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
+        ;;
+    'recover force-new-cluster')
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve --from --in-place)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--from=live' '--in-place=live' '1=live')
+        ;;
+    'recover auth')
+        flags=(--file --passphrase-file --passphrase-env --new-password-file --new-password-env --approve)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--new-password-file=file' '--new-password-env=' '--approve=' '1=live')
+        ;;
+    'recover certificates')
+        flags=(--file --new-ca --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
+        ;;
+    'recover assess')
+        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env)
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     runbook)
         kinds=('1=')

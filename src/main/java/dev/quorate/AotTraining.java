@@ -1,7 +1,7 @@
 package dev.quorate;
 
-import dev.quorate.files.Sha256;
-import dev.quorate.shell.run.StandardStreams;
+import dev.quorate.base.files.Sha256;
+import dev.quorate.console.run.StandardStreams;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.List;

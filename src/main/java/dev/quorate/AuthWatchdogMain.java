@@ -1,7 +1,7 @@
 package dev.quorate;
 
-import dev.quorate.access.AccessFeature;
-import dev.quorate.etcd.grpc.JetcdClients;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.feature.admin.access.AccessFeature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +14,7 @@ public final class AuthWatchdogMain {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         LibraryLog.discard();
         try {
-            AccessFeature.runWatchdog(new JetcdClients(), System.in, System.out);
+            AccessFeature.runWatchdog(new GrpcClients(), System.in, System.out);
         } finally {
             System.exit(0);
         }

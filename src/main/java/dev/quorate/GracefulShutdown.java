@@ -1,6 +1,6 @@
 package dev.quorate;
 
-import dev.quorate.failure.ExitCode;
+import dev.quorate.base.failure.ExitCode;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

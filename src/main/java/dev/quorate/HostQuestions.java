@@ -1,8 +1,8 @@
 package dev.quorate;
 
-import dev.quorate.guard.Confirmation;
-import dev.quorate.remote.ssh.SshQuestions;
-import dev.quorate.shell.run.Questions;
+import dev.quorate.adapter.remote.ssh.SshQuestions;
+import dev.quorate.console.run.Questions;
+import dev.quorate.kernel.guard.Confirmation;
 
 /** Lets SSH connections to hosts ask the operator. */
 record HostQuestions(Questions questions) implements SshQuestions {

@@ -1,8 +1,8 @@
 package dev.quorate;
 
-import dev.quorate.command.CommandSpec;
-import dev.quorate.shell.run.StandardStreams;
-import dev.quorate.shell.run.Streams;
+import dev.quorate.console.run.StandardStreams;
+import dev.quorate.console.run.Streams;
+import dev.quorate.kernel.command.CommandSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.quorate;
 
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
-import dev.quorate.files.PrivateFiles;
-import dev.quorate.output.GoText;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.kernel.output.GoText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package dev.quorate;
 
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
-import dev.quorate.output.RawText;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.RawText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

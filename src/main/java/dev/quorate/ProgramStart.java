@@ -1,6 +1,6 @@
 package dev.quorate;
 
-import dev.quorate.shell.run.Streams;
+import dev.quorate.console.run.Streams;
 import java.util.List;
 import java.util.Map;
 
@@ -9,9 +9,10 @@ import java.util.Map;
  *
  * @param inputIsTerminal whether standard input is a terminal, not a pipe or file
  */
-record ProgramStart(List<String> arguments, Map<String, String> environment, Streams streams, boolean inputIsTerminal) {
+public record ProgramStart(
+        List<String> arguments, Map<String, String> environment, Streams streams, boolean inputIsTerminal) {
 
-    ProgramStart {
+    public ProgramStart {
         arguments = List.copyOf(arguments);
     }
 }

@@ -1,26 +1,26 @@
 package dev.quorate;
 
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.console.completion.script.CompletionCommands;
+import dev.quorate.console.help.VersionCommands;
+import dev.quorate.console.line.BindException;
+import dev.quorate.console.line.ParsedLine;
+import dev.quorate.console.line.ScriptVariables;
+import dev.quorate.console.line.SourceText;
+import dev.quorate.console.line.StartOptions;
+import dev.quorate.console.run.DebugLog;
+import dev.quorate.console.run.FailureReporter;
+import dev.quorate.console.run.SecretReferences;
+import dev.quorate.console.run.StandardStreams;
+import dev.quorate.console.run.Streams;
+import dev.quorate.console.script.Script;
+import dev.quorate.console.script.ScriptReader;
+import dev.quorate.console.script.ScriptRunner;
+import dev.quorate.console.terminal.Memory;
+import dev.quorate.console.terminal.ProcessScreen;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.session.Sessions;
-import dev.quorate.shell.completion.script.CompletionCommands;
-import dev.quorate.shell.help.VersionCommands;
-import dev.quorate.shell.line.BindException;
-import dev.quorate.shell.line.ParsedLine;
-import dev.quorate.shell.line.ScriptVariables;
-import dev.quorate.shell.line.SourceText;
-import dev.quorate.shell.line.StartOptions;
-import dev.quorate.shell.run.DebugLog;
-import dev.quorate.shell.run.FailureReporter;
-import dev.quorate.shell.run.SecretReferences;
-import dev.quorate.shell.run.StandardStreams;
-import dev.quorate.shell.run.Streams;
-import dev.quorate.shell.script.Script;
-import dev.quorate.shell.script.ScriptReader;
-import dev.quorate.shell.script.ScriptRunner;
-import dev.quorate.shell.terminal.Memory;
-import dev.quorate.shell.terminal.ProcessScreen;
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ public final class QuorateApplication {
     }
 
     /** Runs the program to its end and returns its exit status. */
-    static int run(ProgramStart launch) {
+    public static int run(ProgramStart launch) {
         LibraryLog.discard();
         UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
         try (QuorateWiring program = QuorateWiring.of(launch)) {

@@ -1,37 +1,37 @@
 package dev.quorate;
 
-import dev.quorate.access.AccessFeature;
-import dev.quorate.authority.AuthorityFeature;
-import dev.quorate.check.CheckFeature;
-import dev.quorate.cluster.ClusterFeature;
-import dev.quorate.cluster.StatusFeature;
-import dev.quorate.context.ContextFeature;
-import dev.quorate.doctor.DoctorFeature;
-import dev.quorate.drill.DrillFeature;
-import dev.quorate.etcd.grpc.JetcdClients;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.base.time.WorkingClock;
+import dev.quorate.console.jobs.JobStatus;
+import dev.quorate.console.jobs.Jobs;
+import dev.quorate.console.run.ActiveQuestions;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
-import dev.quorate.hosts.HostsFeature;
-import dev.quorate.kube.KubeFeature;
-import dev.quorate.kv.KvFeature;
-import dev.quorate.lease.LeaseFeature;
-import dev.quorate.lock.LockFeature;
-import dev.quorate.maintenance.MaintenanceFeature;
-import dev.quorate.member.MemberFeature;
-import dev.quorate.mirror.MirrorFeature;
-import dev.quorate.recover.RecoverFeature;
-import dev.quorate.recover.plan.RecoveryPlansFeature;
-import dev.quorate.sandbox.SandboxFeature;
-import dev.quorate.shell.jobs.JobStatus;
-import dev.quorate.shell.jobs.Jobs;
-import dev.quorate.shell.run.ActiveQuestions;
-import dev.quorate.snapshot.SnapshotFeature;
-import dev.quorate.space.SpaceFeature;
-import dev.quorate.time.WorkingClock;
-import dev.quorate.timeline.TimelineFeature;
-import dev.quorate.top.TopFeature;
-import dev.quorate.upgrade.UpgradeFeature;
-import dev.quorate.watch.WatchFeature;
+import dev.quorate.feature.admin.access.AccessFeature;
+import dev.quorate.feature.admin.cluster.ClusterFeature;
+import dev.quorate.feature.admin.cluster.upgrade.UpgradeFeature;
+import dev.quorate.feature.admin.context.ContextFeature;
+import dev.quorate.feature.admin.hosts.HostsFeature;
+import dev.quorate.feature.admin.maintenance.MaintenanceFeature;
+import dev.quorate.feature.admin.member.MemberFeature;
+import dev.quorate.feature.admin.pki.PkiFeature;
+import dev.quorate.feature.admin.space.SpaceFeature;
+import dev.quorate.feature.data.kube.KubeFeature;
+import dev.quorate.feature.data.kv.KvFeature;
+import dev.quorate.feature.data.lease.LeaseFeature;
+import dev.quorate.feature.data.lock.LockFeature;
+import dev.quorate.feature.data.mirror.MirrorFeature;
+import dev.quorate.feature.data.watch.WatchFeature;
+import dev.quorate.feature.observe.audit.AuditFeature;
+import dev.quorate.feature.observe.check.CheckFeature;
+import dev.quorate.feature.observe.doctor.DoctorFeature;
+import dev.quorate.feature.observe.status.StatusFeature;
+import dev.quorate.feature.observe.top.TopFeature;
+import dev.quorate.feature.practice.drill.DrillFeature;
+import dev.quorate.feature.practice.sandbox.SandboxFeature;
+import dev.quorate.feature.rescue.recover.RecoverFeature;
+import dev.quorate.feature.rescue.recover.plan.RecoveryPlansFeature;
+import dev.quorate.feature.rescue.snapshot.SnapshotFeature;
 import java.time.Clock;
 import java.util.List;
 
@@ -43,7 +43,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
         WorkingClock clock = new WorkingClock(Clock.systemUTC());
         ActiveQuestions questions = new ActiveQuestions(start.streams().questions(), clock);
         SharedServices shared = new SharedServices(
-                start.environment(), clock, new JetcdClients(), questions, new HostQuestions(questions));
+                start.environment(), clock, new GrpcClients(), questions, new HostQuestions(questions));
         SnapshotFeature snapshots = new SnapshotFeature(shared);
         StatusFeature status = new StatusFeature(shared, snapshots::lastSaved);
         Jobs jobs = new Jobs(shared::sessions, questions, clock);
@@ -79,9 +79,9 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new RecoverFeature(shared, snapshots::last),
                 new RecoveryPlansFeature(shared, snapshots::save),
                 new SpaceFeature(shared, snapshots::save),
-                new AuthorityFeature(shared),
+                new PkiFeature(shared),
                 new HostsFeature(shared),
-                new TimelineFeature(shared),
+                new AuditFeature(shared),
                 new SandboxFeature(shared),
                 new DrillFeature(shared, snapshots::save, UpgradeFeature::withVersion));
     }
@@ -92,7 +92,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 snapshots::save,
                 status::print,
                 new UpgradeFeature(shared, snapshots::save)::resume,
-                new AuthorityFeature(shared)::resume);
+                new PkiFeature(shared)::resume);
     }
 
     @Override

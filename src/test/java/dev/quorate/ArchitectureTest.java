@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEn
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,11 +18,13 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import dev.quorate.feature.Feature;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,39 +39,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Holds the layout: who may see whom, and which library lives where. */
 class ArchitectureTest {
 
-    /** Everything a feature may stand on. A package that is neither here nor the shell is a feature. */
-    private static final Set<String> BUILDING_BLOCKS = Set.of(
-            "audit",
-            "command",
-            "concurrent",
-            "datadir",
-            "environment",
-            "etcd",
-            "failure",
-            "feature",
-            "files",
-            "finding",
-            "guard",
-            "health",
-            "job",
-            "nodeconfig",
-            "operation",
-            "output",
-            "passphrase",
-            "pki",
-            "plan",
-            "provision",
-            "remote",
-            "session",
-            "spec",
-            "time",
-            "trace",
-            "undo",
-            "x509");
+    /** From the top. The root package, which wires them, is above all. */
+    private static final List<String> LAYERS =
+            List.of("console", "feature", "change", "session", "model", "format", "adapter", "kernel", "base");
 
-    /** Parts of a feature that know only a file format, so that building blocks may read it, too. */
-    private static final Set<String> FORMATS =
-            Set.of("dev.quorate.snapshot.bolt", "dev.quorate.snapshot.store", "dev.quorate.kube.value");
+    /** A feature is a package in one of the groups below {@code feature}. */
+    private static final String FEATURES = "dev.quorate.feature.*.(*)..";
 
     private static final JavaClasses PROGRAM = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -85,49 +61,41 @@ class ArchitectureTest {
     }
 
     @Test
-    void buildingBlocksKnowNoFeatureAndNoShell() {
-        noClasses()
-                .that(areBuildingBlocks())
-                .should()
-                .dependOnClassesThat(areFeatures().or(inPackage("shell")).or(areInRoot()))
-                .because("features and the shell stand on building blocks, never the other way round")
-                .allowEmptyShould(true)
-                .check(PROGRAM);
+    void eachLayerUsesOnlyThoseBelowIt() {
+        LayeredArchitecture layers = layeredArchitecture()
+                .consideringOnlyDependenciesInLayers()
+                .ensureAllClassesAreContainedInArchitecture()
+                .layer("program")
+                .definedBy("dev.quorate");
+        List<String> above = new ArrayList<>(List.of("program"));
+        for (String layer : LAYERS) {
+            layers = layers.layer(layer)
+                    .definedBy("dev.quorate." + layer + "..")
+                    .whereLayer(layer)
+                    .mayOnlyBeAccessedByLayers(above.toArray(String[]::new));
+            above.add(layer);
+        }
+
+        layers.whereLayer("program").mayNotBeAccessedByAnyLayer().check(PROGRAM);
     }
 
     @Test
-    void featuresDoNotKnowTheShell() {
+    void theConsoleKnowsNoFeature() {
         noClasses()
-                .that(areFeatures())
-                .should()
-                .dependOnClassesThat(inPackage("shell").or(areInRoot()))
-                .because("a feature runs the same at a prompt, in a script and as one line")
-                .allowEmptyShould(true)
-                .check(PROGRAM);
-    }
-
-    @Test
-    void theShellKnowsNoFeature() {
-        noClasses()
-                .that(inPackage("shell"))
+                .that(inPackage("console"))
                 .should()
                 .dependOnClassesThat(areFeatures())
-                .because("a new command must not touch the shell")
-                .allowEmptyShould(true)
+                .because("a new command must not touch the console")
                 .check(PROGRAM);
     }
 
     @Test
     void featuresDoNotKnowEachOther() {
-        for (String feature : features()) {
-            noClasses()
-                    .that(inPackage(feature))
-                    .should()
-                    .dependOnClassesThat(
-                            areFeatures().and(not(inPackage(feature))).and(not(usedBy(feature))))
-                    .because("what two features need is a building block (recover stands on snapshot)")
-                    .check(PROGRAM);
-        }
+        slices().matching(FEATURES)
+                .should()
+                .notDependOnEachOther()
+                .because("what two features need belongs in a lower layer")
+                .check(PROGRAM);
     }
 
     @Test
@@ -142,17 +110,17 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource({
-        "org.jline, shell.terminal",
-        "org.springframework.shell, shell",
-        "io.etcd, etcd.grpc",
-        "io.grpc, etcd.grpc",
-        "io.netty, etcd.grpc",
-        "io.vertx, etcd.grpc",
-        "com.google.protobuf, etcd.grpc",
-        "net.schmizz, remote.ssh",
-        "com.hierynomus, remote.ssh",
-        "org.bouncycastle, x509",
-        "org.yaml.snakeyaml, spec",
+        "org.jline, console.terminal",
+        "org.springframework.shell, console",
+        "io.etcd, adapter.etcd.grpc",
+        "io.grpc, adapter.etcd.grpc",
+        "io.netty, adapter.etcd.grpc",
+        "io.vertx, adapter.etcd.grpc",
+        "com.google.protobuf, adapter.etcd.grpc",
+        "net.schmizz, adapter.remote.ssh",
+        "com.hierynomus, adapter.remote.ssh",
+        "org.bouncycastle, adapter.x509",
+        "org.yaml.snakeyaml, model.spec",
     })
     void libraryIsSealedInOnePackage(String library, String home) {
         noClasses()
@@ -167,7 +135,7 @@ class ArchitectureTest {
     @Test
     void springStaysAtTheEdge() {
         noClasses()
-                .that(not(areInRoot().or(inPackage("shell")).or(simpleNameEndingWith("Commands"))))
+                .that(not(areInRoot().or(inPackage("console")).or(simpleNameEndingWith("Commands"))))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("org.springframework.."))
                 .because("everything below the commands is plain Java")
@@ -177,14 +145,14 @@ class ArchitectureTest {
     @Test
     void socketsAreNotWaitedForByVirtualThreads() {
         noClasses()
-                .that(inPackage("plan"))
-                .or(inPackage("remote.ssh"))
+                .that(inPackage("kernel.plan"))
+                .or(inPackage("adapter.remote.ssh"))
                 .or()
                 .haveFullyQualifiedName("dev.quorate.session.EndpointQuery")
                 .or()
-                .haveFullyQualifiedName("dev.quorate.concurrent.ParallelWork")
+                .haveFullyQualifiedName("dev.quorate.base.concurrent.ParallelWork")
                 .or()
-                .haveFullyQualifiedName("dev.quorate.etcd.grpc.ConnectionDiagnosis")
+                .haveFullyQualifiedName("dev.quorate.adapter.etcd.grpc.ConnectionDiagnosis")
                 .should()
                 .callMethod(Thread.class, "ofVirtual")
                 .orShould()
@@ -196,12 +164,12 @@ class ArchitectureTest {
     @Test
     void stepsAreFinalAndBlindToSessionAndOutput() {
         DescribedPredicate<JavaClass> steps =
-                assignableTo("dev.quorate.plan.Step").and(not(JavaClass.Predicates.INTERFACES));
+                assignableTo("dev.quorate.kernel.plan.Step").and(not(JavaClass.Predicates.INTERFACES));
 
         classes()
                 .that(steps)
                 .and()
-                .doNotHaveFullyQualifiedName("dev.quorate.plan.InformedStep")
+                .doNotHaveFullyQualifiedName("dev.quorate.kernel.plan.InformedStep")
                 .should()
                 .haveModifier(JavaModifier.FINAL)
                 .because("a step is one thing, not a family; all but what is common to those that act upon what they"
@@ -211,17 +179,18 @@ class ArchitectureTest {
         noClasses()
                 .that(steps)
                 .should()
-                .dependOnClassesThat(
-                        inPackage("session").or(inPackage("output")).or(inPackage("command")))
+                .dependOnClassesThat(resideInAnyPackage("dev.quorate.session")
+                        .or(inPackage("kernel.output"))
+                        .or(inPackage("kernel.command")))
                 .because("a plan does the same whoever runs it and however it is shown")
                 .allowEmptyShould(true)
                 .check(PROGRAM);
     }
 
     @Test
-    void onlyTheRootAndTheShellOwnTheStandardStreams() {
+    void onlyTheRootAndTheConsoleOwnTheStandardStreams() {
         noClasses()
-                .that(not(areInRoot().or(inPackage("shell"))))
+                .that(not(areInRoot().or(inPackage("console"))))
                 .should()
                 .accessField(System.class, "out")
                 .orShould()
@@ -247,7 +216,7 @@ class ArchitectureTest {
     @Test
     void timeIsReadAndSpentInOnePlace() {
         noClasses()
-                .that(not(inPackage("time")))
+                .that(not(inPackage("base.time")))
                 .should()
                 .callMethod(Thread.class, "sleep", long.class)
                 .orShould()
@@ -300,50 +269,16 @@ class ArchitectureTest {
                 .allSatisfy((name, packages) -> assertThat(packages).as(name).hasSize(1));
     }
 
-    private static Set<String> features() {
-        return PROGRAM.stream()
-                .filter(areFeatures())
-                .map(ArchitectureTest::topPackage)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static DescribedPredicate<JavaClass> usedBy(String feature) {
-        return feature.equals("recover") ? inPackage("snapshot") : DescribedPredicate.alwaysFalse();
-    }
-
     private static DescribedPredicate<JavaClass> areInRoot() {
         return DescribedPredicate.describe(
                 "are in the root package", each -> each.getPackageName().equals("dev.quorate"));
     }
 
-    private static DescribedPredicate<JavaClass> areBuildingBlocks() {
-        return DescribedPredicate.describe(
-                "are building blocks",
-                each -> BUILDING_BLOCKS.contains(topPackage(each)) || FORMATS.contains(each.getPackageName()));
-    }
-
     private static DescribedPredicate<JavaClass> areFeatures() {
-        return DescribedPredicate.describe("are features", each -> {
-            String top = topPackage(each);
-            return !top.isEmpty()
-                    && !top.equals("shell")
-                    && !BUILDING_BLOCKS.contains(top)
-                    && !FORMATS.contains(each.getPackageName());
-        });
+        return resideInAnyPackage(FEATURES);
     }
 
     private static DescribedPredicate<JavaClass> inPackage(String name) {
         return resideInAnyPackage("dev.quorate." + name + "..");
-    }
-
-    /** The part of the program a class belongs to: {@code etcd} for {@code dev.quorate.etcd.grpc.X}; empty in the root. */
-    private static String topPackage(JavaClass type) {
-        String name = type.getPackageName();
-        if (!name.startsWith("dev.quorate.")) {
-            return "";
-        }
-        String below = name.substring("dev.quorate.".length());
-        int dot = below.indexOf('.');
-        return dot < 0 ? below : below.substring(0, dot);
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.command.CommandSpec;
+import dev.quorate.kernel.command.CommandSpec;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

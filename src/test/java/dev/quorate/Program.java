@@ -1,8 +1,8 @@
 package dev.quorate;
 
-import dev.quorate.output.Surface;
-import dev.quorate.shell.run.StreamQuestions;
-import dev.quorate.shell.run.Streams;
+import dev.quorate.console.run.StreamQuestions;
+import dev.quorate.console.run.Streams;
+import dev.quorate.kernel.output.Surface;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,62 +19,62 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The program as a process starts it, within this one, with a home and an environment of its own. */
-final class Program {
+public final class Program {
 
     private final Map<String, String> environment = new HashMap<>();
     private Surface surface = Surface.PIPE;
     private Consumer<String> listener = note -> {};
     private Supplier<ByteArrayOutputStream> outputs = ByteArrayOutputStream::new;
 
-    Program(Path home) {
+    public Program(Path home) {
         environment.put("QUORATE_HOME", home.toString());
     }
 
     /** Tells {@code notes} at once what standard error gets. */
-    Program noting(List<String> notes) {
+    public Program noting(List<String> notes) {
         return noting(notes::add);
     }
 
     /** The program waits until {@code notes} has taken each line of standard error. */
-    Program noting(Consumer<String> notes) {
+    public Program noting(Consumer<String> notes) {
         listener = notes;
         return this;
     }
 
     /** Writes standard output down here, where it can be read while the program runs. */
-    Program writing(ByteArrayOutputStream written) {
+    public Program writing(ByteArrayOutputStream written) {
         outputs = () -> written;
         return this;
     }
 
     /** What a run came to. */
-    record Result(int status, String output, List<String> error) {}
+    public record Result(int status, String output, List<String> error) {}
 
     /** Writes results as for a terminal of 80 columns. */
-    Program atTerminal() {
+    public Program atTerminal() {
         surface = Surface.terminal(80);
         return this;
     }
 
-    Program with(String variable, String value) {
+    public Program with(String variable, String value) {
         environment.put(variable, value);
         return this;
     }
 
     /** With the variables by which it finds etcd. */
-    Program findingEtcd() {
+    public Program findingEtcd() {
         for (String variable : List.of("HOME", "PATH", "QUORATE_CACHE")) {
             Optional.ofNullable(System.getenv(variable)).ifPresent(value -> with(variable, value));
         }
         return this;
     }
 
-    Result run(String... words) {
+    public Result run(String... words) {
         return runWith("", words);
     }
 
     /** Runs in the background, until it ends or is interrupted. */
-    Running start(String... words) {
+    public Running start(String... words) {
         var output = new ByteArrayOutputStream();
         writing(output);
         var task = new FutureTask<>(() -> run(words));
@@ -82,27 +82,27 @@ final class Program {
     }
 
     /** A run that may not have ended. */
-    record Running(FutureTask<Result> task, ByteArrayOutputStream output, Thread thread) {
+    public record Running(FutureTask<Result> task, ByteArrayOutputStream output, Thread thread) {
 
-        String written() {
+        public String written() {
             return output.toString(StandardCharsets.UTF_8);
         }
 
-        boolean done() {
+        public boolean done() {
             return task.isDone();
         }
 
-        void interrupt() {
+        public void interrupt() {
             thread.interrupt();
         }
 
-        Result result() throws Exception {
+        public Result result() throws Exception {
             return task.get(30, TimeUnit.SECONDS);
         }
     }
 
     /** @param input what standard input holds */
-    Result runWith(String input, String... words) {
+    public Result runWith(String input, String... words) {
         var in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
         ByteArrayOutputStream out = outputs.get();
         List<String> error = Collections.synchronizedList(new ArrayList<>());

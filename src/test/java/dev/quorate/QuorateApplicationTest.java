@@ -2,8 +2,8 @@ package dev.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.shell.run.FakeStreams;
-import dev.quorate.shell.run.Streams;
+import dev.quorate.console.run.FakeStreams;
+import dev.quorate.console.run.Streams;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package dev.quorate.feature;
 
-import dev.quorate.command.CommandGroup;
-import dev.quorate.command.CompletionKind;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CompletionKind;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package dev.quorate.feature;
 
-import dev.quorate.command.TypedWords;
-import dev.quorate.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.kernel.command.TypedWords;
 import java.util.List;
 
 /** Asks a cluster for the names that complete a word. It runs in the background, and may fail. */

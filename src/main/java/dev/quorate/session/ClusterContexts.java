@@ -1,6 +1,6 @@
 package dev.quorate.session;
 
-import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.EtcdSettings;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Collectors;

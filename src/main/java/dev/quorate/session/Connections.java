@@ -1,13 +1,13 @@
 package dev.quorate.session;
 
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.EtcdClientFactory;
-import dev.quorate.etcd.EtcdSettings;
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
-import dev.quorate.failure.Refusal;
-import dev.quorate.job.JobLocal;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.job.JobLocal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

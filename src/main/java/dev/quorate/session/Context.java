@@ -1,7 +1,7 @@
 package dev.quorate.session;
 
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

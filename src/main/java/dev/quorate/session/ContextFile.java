@@ -1,8 +1,8 @@
 package dev.quorate.session;
 
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.quorate.session;
 
-import dev.quorate.concurrent.Daemons;
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EtcdClient;
-import dev.quorate.failure.OperatorException;
-import dev.quorate.failure.Refusal;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package dev.quorate.session;
 
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EndpointStatus;
-import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.EtcdSettings.Timeouts;
-import dev.quorate.etcd.HashKv;
-import dev.quorate.etcd.Member;
-import dev.quorate.etcd.MemberList;
-import dev.quorate.failure.Failure;
-import dev.quorate.failure.OperatorException;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
+import dev.quorate.adapter.etcd.HashKv;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.etcd.MemberList;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
 import java.time.Duration;
 import java.util.List;
 

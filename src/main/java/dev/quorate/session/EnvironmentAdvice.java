@@ -1,6 +1,6 @@
 package dev.quorate.session;
 
-import dev.quorate.command.BadValueException;
+import dev.quorate.kernel.command.BadValueException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

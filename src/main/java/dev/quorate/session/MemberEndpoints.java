@@ -9,7 +9,7 @@ public interface MemberEndpoints {
     /**
      * The endpoints of the members called {@code names}, in that order.
      *
-     * @throws dev.quorate.failure.OperatorException if there is no such member, it has not started, or no endpoint
+     * @throws dev.quorate.base.failure.OperatorException if there is no such member, it has not started, or no endpoint
      *     answers
      */
     List<String> of(List<String> names) throws InterruptedException;

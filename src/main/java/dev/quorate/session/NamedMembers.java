@@ -1,10 +1,10 @@
 package dev.quorate.session;
 
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EtcdSettings;
-import dev.quorate.etcd.Member;
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

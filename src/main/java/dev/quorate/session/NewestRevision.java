@@ -1,8 +1,8 @@
 package dev.quorate.session;
 
-import dev.quorate.etcd.EndpointStatus;
-import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.ResponseHeader;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import java.time.Duration;
 import java.util.Optional;
 

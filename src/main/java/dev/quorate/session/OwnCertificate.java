@@ -1,8 +1,8 @@
 package dev.quorate.session;
 
-import dev.quorate.failure.OperatorException;
-import dev.quorate.x509.Certificate;
-import dev.quorate.x509.PemFiles;
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

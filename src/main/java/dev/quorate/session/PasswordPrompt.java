@@ -7,7 +7,7 @@ public interface PasswordPrompt {
     /**
      * Returns what the operator types, without echoing it.
      *
-     * @throws dev.quorate.failure.OperatorException if there is no terminal to ask on
+     * @throws dev.quorate.base.failure.OperatorException if there is no terminal to ask on
      */
     char[] ask(String prompt);
 

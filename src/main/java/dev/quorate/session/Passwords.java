@@ -1,11 +1,11 @@
 package dev.quorate.session;
 
-import dev.quorate.environment.SmallFile;
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EtcdSettings;
-import dev.quorate.etcd.EtcdSettings.Credentials;
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
+import dev.quorate.base.environment.SmallFile;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

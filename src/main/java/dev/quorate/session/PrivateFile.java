@@ -1,8 +1,8 @@
 package dev.quorate.session;
 
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
-import dev.quorate.files.AtomicFile;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,9 +1,9 @@
 package dev.quorate.session;
 
-import dev.quorate.command.ChangeTarget;
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.job.JobLocal;
-import dev.quorate.job.JobScope;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.job.JobLocal;
+import dev.quorate.base.job.JobScope;
+import dev.quorate.kernel.command.ChangeTarget;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.quorate.session;
 
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.Failure;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

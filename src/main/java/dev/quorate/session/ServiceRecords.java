@@ -1,9 +1,9 @@
 package dev.quorate.session;
 
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.Failure;
-import dev.quorate.failure.OperatorException;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
 import java.util.ArrayList;
 import java.util.Hashtable;
 import java.util.List;

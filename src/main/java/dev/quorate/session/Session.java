@@ -1,10 +1,10 @@
 package dev.quorate.session;
 
-import dev.quorate.audit.SecretRule;
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EtcdSettings;
-import dev.quorate.output.Compat;
-import dev.quorate.output.OutputFormat;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.kernel.output.Compat;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.session.audit.SecretRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

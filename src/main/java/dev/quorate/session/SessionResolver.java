@@ -1,9 +1,9 @@
 package dev.quorate.session;
 
-import dev.quorate.command.BadValueException;
-import dev.quorate.command.ValueTypes;
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EndpointList;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointList;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.session.SettingLayers.Base;
 import dev.quorate.session.SettingName.Part;
 import java.nio.file.Path;

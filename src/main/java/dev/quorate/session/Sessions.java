@@ -1,6 +1,6 @@
 package dev.quorate.session;
 
-import dev.quorate.job.JobLocal;
+import dev.quorate.base.job.JobLocal;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,6 +1,6 @@
 package dev.quorate.session;
 
-import dev.quorate.etcd.EndpointList;
+import dev.quorate.adapter.etcd.EndpointList;
 
 /** The value of a setting in force, and where it came from. */
 public record SettingValue(SettingName name, String word, SettingSource source) {

@@ -1,9 +1,9 @@
 package dev.quorate.session;
 
-import dev.quorate.command.BadValueException;
-import dev.quorate.command.ValueTypes;
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.ValueTypes;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;

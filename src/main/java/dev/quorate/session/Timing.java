@@ -1,7 +1,7 @@
 package dev.quorate.session;
 
-import dev.quorate.command.BadValueException;
-import dev.quorate.command.ValueTypes;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.ValueTypes;
 import java.time.Duration;
 
 /** Parses the timeouts for the network, from one millisecond to one year. */

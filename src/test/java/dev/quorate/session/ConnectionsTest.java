@@ -3,12 +3,12 @@ package dev.quorate.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.EtcdSettings;
-import dev.quorate.etcd.EtcdSettings.Credentials;
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.Failure;
-import dev.quorate.failure.Refusal;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.testing.FakeCluster;
 import java.io.IOException;
 import java.nio.file.Files;

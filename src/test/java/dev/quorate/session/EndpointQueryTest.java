@@ -2,9 +2,9 @@ package dev.quorate.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

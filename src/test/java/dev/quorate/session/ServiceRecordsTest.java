@@ -3,7 +3,7 @@ package dev.quorate.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.etcd.Endpoint;
+import dev.quorate.adapter.etcd.Endpoint;
 import java.util.List;
 import java.util.Map;
 import javax.naming.CommunicationException;

@@ -3,12 +3,12 @@ package dev.quorate.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EtcdSettings.Credentials;
-import dev.quorate.etcd.EtcdSettings.Limits;
-import dev.quorate.etcd.EtcdSettings.Token;
-import dev.quorate.failure.OperatorException;
-import dev.quorate.output.OutputFormat;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
+import dev.quorate.adapter.etcd.EtcdSettings.Limits;
+import dev.quorate.adapter.etcd.EtcdSettings.Token;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.OutputFormat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

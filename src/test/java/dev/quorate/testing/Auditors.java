@@ -1,8 +1,8 @@
 package dev.quorate.testing;
 
-import dev.quorate.audit.AuditLog;
-import dev.quorate.audit.Auditor;
 import dev.quorate.session.QuorateHome;
+import dev.quorate.session.audit.AuditLog;
+import dev.quorate.session.audit.Auditor;
 import java.nio.file.Path;
 import java.time.Clock;
 

@@ -1,16 +1,16 @@
 package dev.quorate.testing;
 
-import dev.quorate.command.Argument;
-import dev.quorate.command.CommandSpec;
-import dev.quorate.command.EndOfInputException;
-import dev.quorate.command.Flag;
-import dev.quorate.command.Invocation;
-import dev.quorate.command.Values;
-import dev.quorate.output.LiveScreen;
-import dev.quorate.output.OutputFormat;
-import dev.quorate.output.Surface;
-import dev.quorate.output.View;
-import dev.quorate.output.ViewWriter;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.EndOfInputException;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.output.LiveScreen;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.output.Surface;
+import dev.quorate.kernel.output.View;
+import dev.quorate.kernel.output.ViewWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package dev.quorate.testing;
 
-import dev.quorate.plan.PlanListener;
-import dev.quorate.plan.Step;
-import dev.quorate.plan.StepOutcome;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepOutcome;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,13 +1,13 @@
 package dev.quorate.testing;
 
-import dev.quorate.command.CommandGroup;
-import dev.quorate.command.CommandSpec;
-import dev.quorate.command.Values;
-import dev.quorate.failure.OperatorException;
-import dev.quorate.shell.line.BindException;
-import dev.quorate.shell.line.Binder;
-import dev.quorate.shell.line.CommandCatalog;
-import dev.quorate.shell.line.SourceText;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.console.line.BindException;
+import dev.quorate.console.line.Binder;
+import dev.quorate.console.line.CommandCatalog;
+import dev.quorate.console.line.SourceText;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Values;
 import java.util.List;
 
 /** Binds words to declared commands as the console does. */

@@ -1,44 +1,44 @@
 package dev.quorate.testing;
 
-import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.EtcdSettings;
-import dev.quorate.etcd.EtcdVersion;
-import dev.quorate.etcd.KeyRange;
-import dev.quorate.etcd.RangeRequest;
-import dev.quorate.etcd.grpc.JetcdClients;
-import dev.quorate.health.ClusterProbe;
-import dev.quorate.health.ClusterState;
-import dev.quorate.operation.ClusterHome;
-import dev.quorate.operation.ClusterHosts;
-import dev.quorate.operation.ClusterUp;
-import dev.quorate.operation.KnownCluster;
-import dev.quorate.operation.LocalClusterHosts;
-import dev.quorate.operation.OperationRunner;
-import dev.quorate.operation.OperationTools;
-import dev.quorate.operation.PlanOptions;
-import dev.quorate.pki.store.PkiStore;
-import dev.quorate.plan.PlanListener;
-import dev.quorate.plan.PlanReport;
-import dev.quorate.provision.binary.EtcdBinaries;
-import dev.quorate.provision.node.NodeLayout;
-import dev.quorate.provision.node.RunningCluster;
-import dev.quorate.provision.step.certificate.DistributeCertificates;
-import dev.quorate.remote.Host;
-import dev.quorate.remote.local.LocalHost;
-import dev.quorate.remote.local.Supervisor;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.local.LocalHost;
+import dev.quorate.adapter.remote.local.Supervisor;
+import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.base.time.WorkingClock;
+import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.change.hosts.LocalClusterHosts;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.step.certificate.DistributeCertificates;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.EtcdSpec;
+import dev.quorate.model.spec.EtcdSpec.Source;
+import dev.quorate.model.spec.MemberSettings.State;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.ServiceSpec;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.SpecWriter;
 import dev.quorate.session.QuorateHome;
-import dev.quorate.spec.ClusterSpec;
-import dev.quorate.spec.EtcdSpec;
-import dev.quorate.spec.EtcdSpec.Source;
-import dev.quorate.spec.MemberSettings.State;
-import dev.quorate.spec.NodeSpec;
-import dev.quorate.spec.ServiceSpec;
-import dev.quorate.spec.file.ClusterDocument;
-import dev.quorate.spec.file.ClusterFile;
-import dev.quorate.spec.file.SpecWriter;
-import dev.quorate.time.Polling;
-import dev.quorate.time.Sleeper;
-import dev.quorate.time.WorkingClock;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -120,7 +120,7 @@ public final class LocalCluster implements AutoCloseable {
         OperationTools tools = new OperationTools(
                 here,
                 new EtcdBinaries(here, environment),
-                new JetcdClients(),
+                new GrpcClients(),
                 new WorkingClock(Clock.systemUTC()),
                 Sleeper.real());
         return new OperationRunner(hosts, tools, Auditors.in(home.audit().getParent()), _ -> Optional.empty());
@@ -151,11 +151,11 @@ public final class LocalCluster implements AutoCloseable {
     /** The cluster as steps see it. */
     public RunningCluster etcd() {
         Polling patience = new Polling(Thread::sleep, Duration.ofSeconds(60), Duration.ofMillis(100));
-        return new RunningCluster(known().spec().name(), new JetcdClients(), settings(), patience);
+        return new RunningCluster(known().spec().name(), new GrpcClients(), settings(), patience);
     }
 
     public EtcdClient connect() {
-        return new JetcdClients().connect(settings());
+        return new GrpcClients().connect(settings());
     }
 
     /** How a client reaches it. */

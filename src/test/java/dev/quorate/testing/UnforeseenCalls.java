@@ -1,15 +1,15 @@
 package dev.quorate.testing;
 
-import dev.quorate.etcd.Access;
-import dev.quorate.etcd.Alarm;
-import dev.quorate.etcd.AlarmList;
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.Keys;
-import dev.quorate.etcd.Leases;
-import dev.quorate.etcd.Maintenance;
-import dev.quorate.etcd.ResponseHeader;
-import dev.quorate.etcd.Watches;
+import dev.quorate.adapter.etcd.Access;
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.AlarmList;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Keys;
+import dev.quorate.adapter.etcd.Leases;
+import dev.quorate.adapter.etcd.Maintenance;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.etcd.Watches;
 
 /** What no test expects a fake cluster to be asked. */
 abstract class UnforeseenCalls implements EtcdClient {

@@ -1,9 +1,9 @@
 package dev.quorate.testing;
 
-import dev.quorate.output.OutputFormat;
-import dev.quorate.output.Surface;
-import dev.quorate.output.View;
-import dev.quorate.output.ViewWriter;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.output.Surface;
+import dev.quorate.kernel.output.View;
+import dev.quorate.kernel.output.ViewWriter;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Locale;

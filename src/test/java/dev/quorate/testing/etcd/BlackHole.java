@@ -1,6 +1,6 @@
 package dev.quorate.testing.etcd;
 
-import dev.quorate.etcd.Endpoint;
+import dev.quorate.adapter.etcd.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

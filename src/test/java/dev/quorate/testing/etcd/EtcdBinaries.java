@@ -1,6 +1,6 @@
 package dev.quorate.testing.etcd;
 
-import dev.quorate.environment.UserHome;
+import dev.quorate.base.environment.UserHome;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

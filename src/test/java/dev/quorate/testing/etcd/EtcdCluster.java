@@ -1,7 +1,7 @@
 package dev.quorate.testing.etcd;
 
-import dev.quorate.etcd.Endpoint;
-import dev.quorate.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * {@snippet :
  * try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).mutualTls().start()) {
- *     EtcdClient client = new JetcdClients().connect(etcd.settings());
+ *     EtcdClient client = new GrpcClients().connect(etcd.settings());
  * }
  * }
  */

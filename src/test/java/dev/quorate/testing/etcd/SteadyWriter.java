@@ -1,11 +1,11 @@
 package dev.quorate.testing.etcd;
 
-import dev.quorate.etcd.Bytes;
-import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.EtcdClientFactory;
-import dev.quorate.etcd.EtcdSettings;
-import dev.quorate.etcd.PutRequest;
-import dev.quorate.failure.OperatorException;
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.base.failure.OperatorException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.quorate.testing.etcd;
 
-import dev.quorate.concurrent.Daemons;
-import dev.quorate.etcd.Bytes;
-import dev.quorate.etcd.EtcdClient;
-import dev.quorate.etcd.EtcdSettings;
-import dev.quorate.etcd.KeyRange;
-import dev.quorate.etcd.RangeRequest;
-import dev.quorate.etcd.RangeResponse;
-import dev.quorate.etcd.grpc.JetcdClients;
-import dev.quorate.health.ClusterProbe;
-import dev.quorate.health.ClusterState;
-import dev.quorate.health.ProbeResult;
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.RangeResponse;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.ProbeResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,10 +58,10 @@ public final class WriteLoad implements AutoCloseable {
 
     public WriteLoad(EtcdSettings settings, int clients) throws InterruptedException {
         this.settings = settings;
-        observer = new JetcdClients().connect(settings);
+        observer = new GrpcClients().connect(settings);
         firstTerm = written().header().raftTerm();
         for (int client = 0; client < clients; client++) {
-            writers.add(new SteadyWriter(new JetcdClients(), settings, prefix + client + "/", INTERVAL));
+            writers.add(new SteadyWriter(new GrpcClients(), settings, prefix + client + "/", INTERVAL));
         }
         start = System.nanoTime();
         observing = Daemons.every(Duration.ofMillis(500), "count voters", this::countVoters);
@@ -71,7 +71,7 @@ public final class WriteLoad implements AutoCloseable {
         try {
             if (lookWithoutQuorum(observer).isPresent()) {
                 // a client waits for some seconds before it connects again to a member that was down
-                try (EtcdClient fresh = new JetcdClients().connect(settings)) {
+                try (EtcdClient fresh = new GrpcClients().connect(settings)) {
                     lookWithoutQuorum(fresh).ifPresent(withoutQuorum::add);
                 }
             }

@@ -1,6 +1,6 @@
 package dev.quorate.testing.fuzz;
 
-import dev.quorate.failure.OperatorException;
+import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;

@@ -20,7 +20,7 @@ public interface Fuzzer extends AutoCloseable {
      * what it tried by {@link FuzzRound#input} first, and hands all that is written for a terminal to {@link
      * FuzzRound#shown}.
      *
-     * @throws dev.quorate.failure.OperatorException where the program refused the input, which is no fault
+     * @throws dev.quorate.base.failure.OperatorException where the program refused the input, which is no fault
      * @throws AssertionError where the answer is wrong
      */
     void round(FuzzRound round) throws Exception;

@@ -1,18 +1,18 @@
 package dev.quorate.testing.fuzz;
 
-import dev.quorate.HostileEtcdFuzzer;
-import dev.quorate.authority.GivenCertificateFileFuzzer;
-import dev.quorate.authority.PkiFolderFuzzer;
-import dev.quorate.kube.value.KubeValueFuzzer;
-import dev.quorate.nodeconfig.ConfigurationFuzzer;
-import dev.quorate.output.VisibleTextFuzzer;
-import dev.quorate.provision.found.MemberFilesFuzzer;
-import dev.quorate.remote.ssh.SshServerFuzzer;
-import dev.quorate.shell.terminal.LineFuzzer;
-import dev.quorate.snapshot.SnapshotFuzzer;
-import dev.quorate.spec.file.ClusterFileFuzzer;
-import dev.quorate.spec.source.InventoryFuzzer;
-import dev.quorate.x509.foreign.OpenSslFileFuzzer;
+import dev.quorate.adapter.etcd.grpc.HostileEtcdFuzzer;
+import dev.quorate.adapter.remote.ssh.SshServerFuzzer;
+import dev.quorate.adapter.x509.foreign.OpenSslFileFuzzer;
+import dev.quorate.change.adoption.MemberFilesFuzzer;
+import dev.quorate.console.terminal.LineFuzzer;
+import dev.quorate.feature.admin.pki.GivenCertificateFileFuzzer;
+import dev.quorate.feature.admin.pki.PkiFolderFuzzer;
+import dev.quorate.feature.rescue.snapshot.SnapshotFuzzer;
+import dev.quorate.format.kubernetes.KubeValueFuzzer;
+import dev.quorate.kernel.output.VisibleTextFuzzer;
+import dev.quorate.model.nodeconfig.ConfigurationFuzzer;
+import dev.quorate.model.spec.file.ClusterFileFuzzer;
+import dev.quorate.model.spec.source.InventoryFuzzer;
 import java.util.List;
 
 /** All fuzzers. A new one is a line here. */

@@ -3,8 +3,8 @@ package dev.quorate.testing.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.failure.ExitCode;
-import dev.quorate.failure.OperatorException;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.testing.hosts;
 
-import dev.quorate.environment.UserHome;
+import dev.quorate.base.environment.UserHome;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,0 +1,88 @@
+package dev.quorate.adapter.etcd;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/** Recommended releases of etcd and known problems in others, read from {@code advisories.txt}. */
+public final class Advisories {
+
+    private static final String FILE = "advisories.txt";
+
+    private static final String RECOMMENDED = "recommended |";
+
+    private final List<EtcdVersion> recommended;
+    private final List<Advisory> all;
+
+    private Advisories(List<EtcdVersion> recommended, List<Advisory> all) {
+        this.recommended = recommended;
+        this.all = all;
+    }
+
+    public static Advisories known() {
+        try (InputStream file = Objects.requireNonNull(Advisories.class.getResourceAsStream(FILE), FILE)) {
+            return of(new String(file.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static Advisories of(String text) {
+        List<String> lines = text.lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+        return new Advisories(
+                lines.stream()
+                        .filter(line -> line.startsWith(RECOMMENDED))
+                        .flatMap(line -> Arrays.stream(
+                                line.substring(RECOMMENDED.length()).strip().split(" +")))
+                        .map(Advisories::version)
+                        .toList(),
+                lines.stream()
+                        .filter(line -> !line.startsWith(RECOMMENDED))
+                        .map(Advisories::advisory)
+                        .sorted(Comparator.comparing(Advisory::severity))
+                        .toList());
+    }
+
+    /** The recommended release of each minor version, the best for a new cluster first. */
+    public List<EtcdVersion> recommended() {
+        return recommended;
+    }
+
+    private static Advisory advisory(String line) {
+        List<String> cells = Arrays.stream(line.split("\\|")).map(String::strip).toList();
+        if (cells.size() != 5 && cells.size() != 6) {
+            throw new IllegalArgumentException("not an advisory: " + line);
+        }
+        Advisory.Severity severity = Advisory.Severity.valueOf(
+                cells.getFirst().toUpperCase(Locale.ROOT).replace('-', '_'));
+        List<Advisory.Range> affected =
+                Arrays.stream(cells.get(1).split(" +")).map(Advisories::range).toList();
+        String command = cells.size() == 6 ? cells.get(5) : "";
+        return new Advisory(severity, affected, cells.get(2), cells.get(3), cells.get(4), command);
+    }
+
+    private static Advisory.Range range(String text) {
+        int dash = text.indexOf('-');
+        return new Advisory.Range(version(text.substring(0, dash)), version(text.substring(dash + 1)));
+    }
+
+    private static EtcdVersion version(String text) {
+        return EtcdVersion.parse(text).orElseThrow(() -> new IllegalArgumentException("not a version: " + text));
+    }
+
+    /** The advisories that affect any of {@code versions}, most severe first. */
+    public List<Advisory> concerning(Collection<EtcdVersion> versions) {
+        return all.stream()
+                .filter(advisory -> versions.stream().anyMatch(advisory::concerns))
+                .toList();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.quorate.adapter.etcd;
+
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A client of one cluster. It is cheap to create, because it connects only on the first call. Closing it ends its
+ * watches and calls.
+ */
+public interface EtcdClient extends AutoCloseable {
+
+    List<Endpoint> endpoints();
+
+    Keys keys();
+
+    Watches watches();
+
+    Leases leases();
+
+    Membership membership();
+
+    Maintenance maintenance();
+
+    Access access();
+
+    /** A client of the same cluster that uses only {@code endpoint}; it is closed with this client. */
+    EtcdClient at(Endpoint endpoint);
+
+    /**
+     * The certificate that the server at {@code endpoint} presents, valid or not; empty if the connection does not use
+     * TLS.
+     */
+    Optional<X509Certificate> serverCertificate(Endpoint endpoint);
+
+    /** Whether something accepts connections at {@code endpoint}, so that it may still answer. Waits only briefly. */
+    boolean listens(Endpoint endpoint);
+
+    /**
+     * The metrics of the member at {@code endpoint}, in Prometheus's text format.
+     *
+     * @throws dev.quorate.base.failure.OperatorException if the metrics cannot be read
+     */
+    String metrics(Endpoint endpoint);
+
+    /**
+     * Why the member at {@code endpoint} is not ready to serve clients, according to its own health checks; empty if it
+     * is ready or has no such checks (before etcd 3.4.29 and 3.5.11).
+     *
+     * @param patience how long to wait for the answer
+     */
+    Optional<String> unready(Endpoint endpoint, Duration patience);
+
+    @Override
+    void close();
+
+    /** Where results are kept that need not be asked for again; empty unless this is the client of a dry run. */
+    default Optional<Observations> observations() {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.quorate.adapter.etcd;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A line of etcd's log that matters to an operator.
+ *
+ * @param releases the first and last minor version that write it: {@code 3.4-3.7}
+ * @param text a text that the line contains
+ * @param cause why etcd writes it
+ * @param remedy what to do, as commands if possible
+ * @param source where this is documented
+ */
+public record KnownLogLine(String releases, String text, String cause, String remedy, String source) {
+
+    private static final String FILE = "log-lines.txt";
+
+    /** All known lines, the most serious first, from the resource file that lists them. */
+    public static List<KnownLogLine> all() {
+        try (InputStream file = Objects.requireNonNull(KnownLogLine.class.getResourceAsStream(FILE), FILE)) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(KnownLogLine::parse)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The most serious known line that {@code message} contains. */
+    public static Optional<KnownLogLine> in(String message) {
+        return all().stream().filter(line -> message.contains(line.text())).findFirst();
+    }
+
+    private static KnownLogLine parse(String line) {
+        List<String> cells = Arrays.stream(line.split("\\|")).map(String::strip).toList();
+        if (cells.size() != 5) {
+            throw new IllegalArgumentException("not a known line: " + line);
+        }
+        return new KnownLogLine(cells.get(0), cells.get(1), cells.get(2), cells.get(3), cells.get(4));
+    }
+}

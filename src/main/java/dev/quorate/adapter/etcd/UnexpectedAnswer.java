@@ -1,0 +1,18 @@
+package dev.quorate.adapter.etcd;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+
+/** The error for an answer that etcd never sends: the server is not etcd, or a proxy changed the answer. */
+public final class UnexpectedAnswer {
+
+    private UnexpectedAnswer() {}
+
+    /** @param what the server answered, such as {@code a range of 3 keys without any} */
+    public static OperatorException of(String what) {
+        return OperatorException.of(
+                ExitCode.ERROR,
+                "the server answered " + what + ", which etcd never does",
+                "check what listens at the endpoints: context explain shows where they came from");
+    }
+}

@@ -1,0 +1,189 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.time.Sleeper;
+import io.grpc.Deadline;
+import io.grpc.Metadata;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Makes calls to any endpoint that answers, with the token and within the command timeout. Retries where that is safe.
+ */
+final class Calls {
+
+    static final Metadata.Key<String> HAS_LEADER = Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Duration ELECTION_PAUSE = Duration.ofMillis(100);
+
+    /** A call that is cancelled after this time, by Ctrl-C or by the prompt's health check, counts as unanswered. */
+    private static final Duration OVERDUE = Duration.ofMillis(500);
+
+    private final List<Endpoint> endpoints;
+    private final Channels channels;
+    private final TokenAuthentication authentication;
+    private final EtcdSettings.Timeouts timeouts;
+    private final boolean readOnly;
+    private final Sleeper pause = Sleeper.real();
+
+    Calls(
+            List<Endpoint> endpoints,
+            Channels channels,
+            TokenAuthentication authentication,
+            EtcdSettings.Timeouts timeouts,
+            boolean readOnly) {
+        this.endpoints = endpoints;
+        this.channels = channels;
+        this.authentication = authentication;
+        this.timeouts = timeouts;
+        this.readOnly = readOnly;
+    }
+
+    /** The same calls on channels for bulk data. */
+    Calls bulk() {
+        return new Calls(endpoints, channels.bulk(), authentication, timeouts, readOnly);
+    }
+
+    /** The same calls through {@code endpoint} only. */
+    Calls at(Endpoint endpoint) {
+        return new Calls(List.of(endpoint), channels, authentication, timeouts, readOnly);
+    }
+
+    /**
+     * Sends {@code request} and returns the answer.
+     *
+     * @throws OperatorException with the reason if there is none
+     */
+    <Q, A> A call(Rpc<Q, A> rpc, Q request) {
+        if (rpc.effect() == Rpc.Effect.WRITE) {
+            refuseInDryRun(rpc, request);
+        }
+        TracedRequests.sent(rpc, request);
+        try {
+            return untilAnswered(rpc, request);
+        } catch (CallFailedException e) {
+            throw failures().explain(rpc, e);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    /** @throws OperatorException if this client is read-only, or the line is only being explained */
+    <Q> void refuseInDryRun(Rpc<Q, ?> rpc, Q request) {
+        TracedRequests.withhold(rpc, request);
+        if (readOnly) {
+            String what = "dry run: stopped before the first change: "
+                    + TracedRequests.described(rpc, request).text();
+            throw new OperatorException(new Failure(what, null, ExitCode.INVALID_INPUT, Refusal.DRY_RUN));
+        }
+    }
+
+    /** Sends {@code request} once, to any endpoint that is ready, without retrying. */
+    <Q, A> A once(Rpc<Q, A> rpc, Q request, Deadline deadline) throws CallFailedException, InterruptedException {
+        return attempt(rpc, request, channels.connect(endpoints, Set.of()), deadline);
+    }
+
+    /** A ready channel and the headers for a stream on it. */
+    StreamStart startStream(Collection<Endpoint> avoided) throws CallFailedException, InterruptedException {
+        ReadyChannel channel = channels.connect(endpoints, avoided);
+        Metadata headers = new Metadata();
+        authentication.authenticate(headers, channel, deadline());
+        return new StreamStart(channel, headers);
+    }
+
+    /** @param headers with the token */
+    record StreamStart(ReadyChannel channel, Metadata headers) {}
+
+    TokenAuthentication authentication() {
+        return authentication;
+    }
+
+    Channels channels() {
+        return channels;
+    }
+
+    CallFailures failures() {
+        return new CallFailures(this, channels, timeouts);
+    }
+
+    Retries retries(Rpc.Effect effect) {
+        return new Retries(effect, authentication, endpoints.size(), timeouts.dial());
+    }
+
+    Duration commandTimeout() {
+        return timeouts.command();
+    }
+
+    Duration dialTimeout() {
+        return timeouts.dial();
+    }
+
+    Deadline deadline() {
+        return Deadline.after(timeouts.command().toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    static OperatorException interrupted(InterruptedException cause) {
+        return new OperatorException(Failure.INTERRUPTION, cause);
+    }
+
+    private <Q, A> A untilAnswered(Rpc<Q, A> rpc, Q request) throws CallFailedException, InterruptedException {
+        Retries retries = retries(rpc.effect());
+        Set<Endpoint> avoided = new HashSet<>();
+        ReadyChannel channel = channels.connect(endpoints, avoided);
+        Deadline deadline = deadline();
+        while (true) {
+            try {
+                A answer = attempt(rpc, request, channel, deadline);
+                channels.good(channel.endpoint());
+                return answer;
+            } catch (CallFailedException e) {
+                if (e.unanswered()) {
+                    avoid(e);
+                }
+                switch (retries.after(e)) {
+                    case GIVE_UP -> throw e;
+                    case SAME -> {}
+                    case ANOTHER -> avoided.add(e.endpoint());
+                    case AFTER_ELECTION -> {
+                        avoided.add(e.endpoint());
+                        pause.sleep(ELECTION_PAUSE);
+                    }
+                }
+                channel = channels.connect(endpoints, avoided);
+            }
+        }
+    }
+
+    private void avoid(CallFailedException unanswered) {
+        channels.suspect(unanswered.endpoint());
+        if (endpoints.size() > 1 && !unanswered.disconnected()) {
+            channels.reconnect(endpoints);
+        }
+    }
+
+    private <Q, A> A attempt(Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline)
+            throws CallFailedException, InterruptedException {
+        Metadata headers = new Metadata();
+        authentication.authenticate(headers, channel, deadline);
+        if (rpc.needsLeader()) {
+            headers.put(HAS_LEADER, "true");
+        }
+        long sent = System.nanoTime();
+        try {
+            return UnaryCall.send(channel, rpc.method(), request, headers, deadline);
+        } catch (InterruptedException e) {
+            if (System.nanoTime() - sent > OVERDUE.toNanos()) {
+                channels.suspect(channel.endpoint());
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnixDomainSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** Creates channels that share one event loop, which is started with the first channel. */
+final class ChannelMaker implements AutoCloseable {
+
+    /** Large enough that one stream fills a fast link. */
+    private static final int FLOW_CONTROL_WINDOW = 8 << 20;
+
+    /** In bytes. With netty's 64 KiB, many TLS records of a snapshot arrive in two parts that must be joined. */
+    private static final int LONGEST_READ = 1 << 20;
+
+    private static final String STAND_IN = "localhost";
+
+    private static final int MAX_METADATA = 64 << 10;
+    private static final long CLOSE_PATIENCE_MILLIS = 500;
+
+    /**
+     * gRPC logs every failed connection to the console, and netty each one that was being made when the client was
+     * closed, both with a stack trace. The field keeps the loggers from being garbage-collected, which would reset
+     * their level.
+     */
+    private static final List<Logger> LOUD = List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
+
+    static {
+        LOUD.forEach(logger -> logger.setLevel(Level.OFF));
+    }
+
+    private final EtcdSettings settings;
+    private final TransportSecurity security;
+    private final Map<Secured, SslContext> contexts = new HashMap<>();
+    private @Nullable EventLoopGroup eventLoop;
+
+    /** @param host the server's real name, if the channel uses a different one */
+    private record Secured(Traffic traffic, Optional<String> host) {}
+
+    ChannelMaker(EtcdSettings settings, TransportSecurity security) {
+        this.settings = settings;
+        this.security = security;
+    }
+
+    /** A channel for {@code traffic} to {@code endpoint}, not yet connected. */
+    synchronized ManagedChannel open(Endpoint endpoint, Traffic traffic) {
+        NettyChannelBuilder builder = to(endpoint)
+                .eventLoopGroup(eventLoop())
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
+                        settings.timeouts().dial().toMillis())
+                .directExecutor()
+                .disableRetry()
+                .proxyDetector(address -> null)
+                .flowControlWindow(FLOW_CONTROL_WINDOW)
+                .maxInboundMessageSize(answerBytes())
+                .maxInboundMetadataSize(MAX_METADATA)
+                .keepAliveTime(settings.keepAlive().time().toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTimeout(settings.keepAlive().timeout().toMillis(), TimeUnit.MILLISECONDS);
+        if (traffic == Traffic.BULK) {
+            builder.withOption(
+                    ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, LONGEST_READ));
+        }
+        if (settings.limits().requestBytes() > 0) {
+            builder.intercept(new RequestLimit(settings.limits().requestBytes()));
+        }
+        if (security.secure(endpoint)) {
+            Secured secured = new Secured(traffic, renamed(endpoint));
+            builder.sslContext(contexts.computeIfAbsent(secured, each -> security.netty(each.traffic(), each.host())));
+        } else {
+            builder.usePlaintext();
+        }
+        return builder.build();
+    }
+
+    private int answerBytes() {
+        int limit = settings.limits().answerBytes();
+        return limit > 0 ? limit : Integer.MAX_VALUE;
+    }
+
+    /**
+     * Connects by host name where possible, so that all its addresses are tried. gRPC accepts only names that are valid
+     * in a URI.
+     */
+    private static NettyChannelBuilder to(Endpoint endpoint) {
+        Optional<Path> socket = endpoint.socket();
+        if (socket.isPresent()) {
+            return NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket.get()))
+                    .overrideAuthority(STAND_IN)
+                    .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class);
+        }
+        String host = endpoint.host();
+        NettyChannelBuilder builder = isInUris(host, endpoint.port())
+                ? NettyChannelBuilder.forAddress(host, endpoint.port())
+                : NettyChannelBuilder.forAddress(resolved(host, endpoint.port()))
+                        .overrideAuthority(STAND_IN);
+        return builder.channelType(NioSocketChannel.class);
+    }
+
+    /** The host name, if the channel uses a different one instead. */
+    private static Optional<String> renamed(Endpoint endpoint) {
+        boolean own = endpoint.socket().isPresent() || isInUris(endpoint.host(), endpoint.port());
+        return own ? Optional.empty() : Optional.of(endpoint.host());
+    }
+
+    /** Whether the host is valid in a URI. Some existing host names are not, for example those with an underscore. */
+    private static boolean isInUris(String host, int port) {
+        try {
+            return new URI(null, null, host, port, null, null, null).getHost() != null;
+        } catch (URISyntaxException e) {
+            return false;
+        }
+    }
+
+    /**
+     * The address of {@code host}. If the name does not resolve, an address that accepts no connection: the diagnosis
+     * then reports the name.
+     */
+    private static InetSocketAddress resolved(String host, int port) {
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            InetAddress renamed = address instanceof Inet6Address zoned
+                    ? Inet6Address.getByAddress(STAND_IN, zoned.getAddress(), zoned.getScopeId())
+                    : InetAddress.getByAddress(STAND_IN, address.getAddress());
+            return new InetSocketAddress(renamed, port);
+        } catch (UnknownHostException e) {
+            return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        }
+    }
+
+    /** Stops the event loop. If its thread is still in a select when the JVM exits, the JVM waits 300 ms for it. */
+    @Override
+    public void close() {
+        EventLoopGroup running;
+        synchronized (this) {
+            running = eventLoop;
+        }
+        if (running != null) {
+            running.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_PATIENCE_MILLIS);
+        }
+    }
+
+    /** Refuses to send requests larger than {@code bytes}. */
+    private record RequestLimit(int bytes) implements ClientInterceptor {
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            return next.newCall(method, options.withMaxOutboundMessageSize(bytes));
+        }
+    }
+
+    private EventLoopGroup eventLoop() {
+        if (eventLoop == null) {
+            eventLoop = new MultiThreadIoEventLoopGroup(
+                    1, new DefaultThreadFactory("etcd", true), NioIoHandler.newFactory());
+        }
+        return eventLoop;
+    }
+}

@@ -1,0 +1,233 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps one channel for each endpoint and kind of traffic. A channel is opened when it is first needed. */
+final class Channels implements AutoCloseable {
+
+    private final EtcdSettings settings;
+    private final TransportSecurity security;
+    private final ChannelMaker maker;
+    private final MetricsPage metrics;
+    private final Traffic traffic;
+    private final @Nullable Channels fallback;
+    private final Map<Endpoint, EndpointChannel> channels = new LinkedHashMap<>();
+    private final Set<Endpoint> withoutStreams;
+    private final Set<Endpoint> suspects;
+    private volatile @Nullable Endpoint lastGood;
+    private @Nullable Channels bulk;
+    private boolean closed;
+
+    Channels(EtcdSettings settings) {
+        this.settings = settings;
+        this.security = new TransportSecurity(settings.tls());
+        this.maker = new ChannelMaker(settings, security);
+        this.metrics =
+                new MetricsPage(new HttpPages(security), settings.timeouts().command());
+        this.traffic = Traffic.CALLS;
+        this.fallback = null;
+        this.withoutStreams = ConcurrentHashMap.newKeySet();
+        this.suspects = ConcurrentHashMap.newKeySet();
+    }
+
+    private Channels(Channels parent) {
+        this.settings = parent.settings;
+        this.security = parent.security;
+        this.maker = parent.maker;
+        this.metrics = parent.metrics;
+        this.traffic = Traffic.BULK;
+        this.fallback = parent;
+        this.withoutStreams = parent.withoutStreams;
+        this.suspects = parent.suspects;
+        this.lastGood = parent.lastGood;
+    }
+
+    /** Channels for bulk data; this object if separate ones would not be faster. */
+    synchronized Channels bulk() {
+        if (traffic == Traffic.BULK || !security.fasterInBulk()) {
+            return this;
+        }
+        if (bulk == null) {
+            bulk = new Channels(this);
+        }
+        return bulk;
+    }
+
+    /**
+     * A ready channel to one of {@code endpoints}: the one that last worked if it is still connected, else the first to
+     * connect. Endpoints in {@code avoided} and those that left a call unanswered are tried last. If none is ready in
+     * time although one responds, as on an overloaded machine, they get a second chance.
+     *
+     * @throws OperatorException saying why each endpoint cannot be reached
+     */
+    ReadyChannel connect(List<Endpoint> endpoints, Collection<Endpoint> avoided) throws InterruptedException {
+        List<Endpoint> usable = usable(endpoints);
+        List<EndpointChannel> candidates = inOrder(usable, avoided);
+        if (candidates.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "no endpoint is given", "name one: --endpoints 127.0.0.1:2379");
+        }
+        EndpointChannel first = candidates.getFirst();
+        if (first.ready()) {
+            return first.current();
+        }
+        Optional<ReadyChannel> winner = race(candidates);
+        if (winner.isEmpty() && fallback != null) {
+            return fallback.connect(endpoints, avoided);
+        }
+        if (winner.isEmpty()) {
+            return lookAgain(usable, candidates);
+        }
+        return winner.get();
+    }
+
+    /**
+     * The valid ones of {@code endpoints}, without those that would be used without TLS unlike the rest of the session.
+     */
+    private List<Endpoint> usable(List<Endpoint> endpoints) {
+        List<Endpoint> sound = endpoints.stream()
+                .filter(endpoint -> endpoint.fault().isEmpty())
+                .toList();
+        if (sound.isEmpty() && !endpoints.isEmpty()) {
+            throw endpoints.getFirst().refused();
+        }
+        List<Endpoint> allowed = sound.stream()
+                .filter(endpoint -> !settings.stepsDownAt(endpoint))
+                .toList();
+        if (allowed.isEmpty() && !sound.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_CONNECTION,
+                    sound.getFirst()
+                            + " would be used without TLS, unlike the rest of the session: nothing was sent there",
+                    "to use it anyway, give only this endpoint with --endpoints");
+        }
+        return allowed;
+    }
+
+    /** Finds out why no endpoint was ready in time. One may be ready by then, or may only need a second attempt. */
+    private ReadyChannel lookAgain(List<Endpoint> endpoints, List<EndpointChannel> candidates)
+            throws InterruptedException {
+        Map<Endpoint, EndpointProblem> findings = diagnosis().look(endpoints);
+        Optional<ReadyChannel> late = candidates.stream()
+                .filter(EndpointChannel::ready)
+                .map(EndpointChannel::current)
+                .findFirst();
+        if (late.isEmpty() && findings.values().stream().anyMatch(EndpointProblem::mayPass)) {
+            late = race(candidates);
+        }
+        return late.orElseThrow(() -> diagnosis().failure(findings));
+    }
+
+    /** Records that {@code endpoint} answered: calls go there first from now on. */
+    void good(Endpoint endpoint) {
+        lastGood = endpoint;
+        suspects.remove(endpoint);
+    }
+
+    /** Records that {@code endpoint} left a call unanswered: others are tried before it. */
+    void suspect(Endpoint endpoint) {
+        suspects.add(endpoint);
+    }
+
+    /**
+     * Lets the next call go to one of {@code endpoints} that completes a new handshake. A connection to a host that is cut off
+     * stays ready for seconds, and a timeout does not show which host that is: a follower also waits for a lost leader.
+     */
+    void reconnect(List<Endpoint> endpoints) {
+        List<EndpointChannel> open;
+        synchronized (this) {
+            open = endpoints.stream()
+                    .map(channels::get)
+                    .filter(Objects::nonNull)
+                    .toList();
+        }
+        open.forEach(EndpointChannel::reconnect);
+    }
+
+    /** Whether the member at {@code endpoint} is known not to support range streams. */
+    boolean withoutStreams(Endpoint endpoint) {
+        return withoutStreams.contains(endpoint);
+    }
+
+    /** Remembers a member that does not support range streams, so that later ranges do not try one first. */
+    void notSent(CallFailedException failure) {
+        if (failure.status().getCode() == Status.Code.UNIMPLEMENTED) {
+            withoutStreams.add(failure.endpoint());
+        }
+    }
+
+    MetricsPage metrics() {
+        return metrics;
+    }
+
+    /**
+     * Why the member at {@code endpoint} is not ready to serve clients; empty if it is ready, does not say, or must not
+     * be asked without TLS.
+     */
+    Optional<String> unready(Endpoint endpoint, Duration patience) {
+        return settings.stepsDownAt(endpoint)
+                ? Optional.empty()
+                : new HealthChecks(new HttpPages(security)).complaint(endpoint, patience);
+    }
+
+    ConnectionDiagnosis diagnosis() {
+        return new ConnectionDiagnosis(security, settings.timeouts().dial());
+    }
+
+    @Override
+    public void close() {
+        closeChannels();
+        metrics.close();
+        maker.close();
+    }
+
+    private void closeChannels() {
+        List<EndpointChannel> open;
+        Channels child;
+        synchronized (this) {
+            closed = true;
+            open = List.copyOf(channels.values());
+            child = bulk;
+        }
+        open.forEach(EndpointChannel::close);
+        if (child != null) {
+            child.closeChannels();
+        }
+    }
+
+    private Optional<ReadyChannel> race(List<EndpointChannel> candidates) throws InterruptedException {
+        return new ConnectionRace(candidates, settings.timeouts().dial()).winner();
+    }
+
+    private List<EndpointChannel> inOrder(List<Endpoint> endpoints, Collection<Endpoint> avoided) {
+        List<EndpointChannel> order = new ArrayList<>();
+        endpoints.stream().distinct().forEach(endpoint -> order.add(of(endpoint)));
+        order.sort(Comparator.comparing((EndpointChannel channel) -> avoided.contains(channel.endpoint()))
+                .thenComparing(channel -> suspects.contains(channel.endpoint()))
+                .thenComparing(channel -> !channel.endpoint().equals(lastGood)));
+        return order;
+    }
+
+    private synchronized EndpointChannel of(Endpoint endpoint) {
+        if (closed) {
+            throw OperatorException.of(ExitCode.INTERRUPTED, "the connection was closed");
+        }
+        return channels.computeIfAbsent(endpoint, key -> new EndpointChannel(key, () -> maker.open(key, traffic)));
+    }
+}

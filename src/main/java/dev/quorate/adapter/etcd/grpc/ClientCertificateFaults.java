@@ -1,0 +1,145 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds faults in the client's own certificate and key. Both are available here, so they are checked before the server
+ * is blamed: the alert it sends says little.
+ *
+ * @param chain the client's own certificate first
+ * @param asked the authorities the server says it accepts; empty if it names none
+ */
+record ClientCertificateFaults(
+        Path file, List<X509Certificate> chain, Path keyFile, PrivateKey key, List<Principal> asked) {
+
+    ClientCertificateFaults {
+        chain = List.copyOf(chain);
+        asked = List.copyOf(asked);
+    }
+
+    Optional<EndpointProblem> look(Instant now) {
+        return pair().or(() -> dates(now)).or(this::usage).or(this::weakness).or(this::authority);
+    }
+
+    private Optional<EndpointProblem> pair() {
+        if (fits(chain.getFirst())) {
+            return Optional.empty();
+        }
+        int place = 0;
+        for (X509Certificate other : chain) {
+            place++;
+            if (fits(other)) {
+                return found(
+                        "the certificate of the key is number %d in %s, after the one that signed it"
+                                .formatted(place, file),
+                        "put it first in the file: its own certificate, then the intermediates");
+            }
+        }
+        return found(
+                "the key %s is not the key of the certificate %s (%s)"
+                        .formatted(keyFile, file, Certificates.name(chain.getFirst())),
+                "give the key the certificate was issued for with --key");
+    }
+
+    private boolean fits(X509Certificate certificate) {
+        String algorithm = switch (key.getAlgorithm()) {
+            case "RSA" -> "SHA256withRSA";
+            case "EC" -> "SHA256withECDSA";
+            default -> key.getAlgorithm();
+        };
+        try {
+            byte[] text = "a text to sign".getBytes(StandardCharsets.US_ASCII);
+            Signature signature = Signature.getInstance(algorithm);
+            signature.initSign(key);
+            signature.update(text);
+            byte[] signed = signature.sign();
+            signature.initVerify(certificate.getPublicKey());
+            signature.update(text);
+            return signature.verify(signed);
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    private Optional<EndpointProblem> dates(Instant now) {
+        for (X509Certificate certificate : chain) {
+            if (Certificates.expired(certificate, now)) {
+                return found(
+                        "it refused %s, which expired on %s"
+                                .formatted(called(certificate), Certificates.date(certificate.getNotAfter())),
+                        "issue a new client certificate for " + Certificates.name(chain.getFirst()));
+            }
+            if (Certificates.early(certificate, now)) {
+                return found(
+                        "it refused %s, which is not valid yet, only from %s"
+                                .formatted(called(certificate), Certificates.date(certificate.getNotBefore())),
+                        "check the clocks here and where it was issued");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String called(X509Certificate certificate) {
+        return certificate.equals(chain.getFirst())
+                ? "the client certificate"
+                : "the intermediate " + Certificates.name(certificate) + " in " + file;
+    }
+
+    private Optional<EndpointProblem> usage() {
+        for (X509Certificate certificate : chain) {
+            Optional<String> usages = Certificates.withoutUsage(certificate, Certificates.CLIENT_USAGE);
+            if (usages.isPresent()) {
+                return found(
+                        "it refused %s: its usages are %s, without clientAuth"
+                                .formatted(called(certificate), usages.get()),
+                        "issue a client certificate with the usage clientAuth");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<EndpointProblem> weakness() {
+        for (X509Certificate certificate : chain) {
+            Optional<String> weakness = Certificates.weakness(certificate);
+            if (weakness.isPresent()) {
+                return found(
+                        "it refused %s, which %s".formatted(called(certificate), weakness.get()),
+                        "issue a new client certificate, signed with SHA-256");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** If the server names the authorities it accepts, one of them must have signed the chain. */
+    private Optional<EndpointProblem> authority() {
+        boolean known = asked.isEmpty()
+                || chain.stream()
+                        .anyMatch(certificate -> asked.contains(certificate.getIssuerX500Principal())
+                                || asked.contains(certificate.getSubjectX500Principal()));
+        if (known) {
+            return Optional.empty();
+        }
+        String issuer = Certificates.issuer(chain.getLast());
+        String names = String.join(
+                " and ",
+                asked.stream().map(Principal::getName).distinct().limit(3).toList());
+        return found(
+                "it refused the client certificate: it does not know its authority, %s, but %s"
+                        .formatted(issuer, names),
+                "give a certificate signed by an authority in its --trusted-ca-file; if %s is an intermediate, append its certificate to %s"
+                        .formatted(issuer, file));
+    }
+
+    private static Optional<EndpointProblem> found(String cause, String hint) {
+        return Optional.of(new EndpointProblem(cause, hint));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.x509.Pem;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads unencrypted private keys in the usual formats: PKCS#8, PKCS#1 (RSA) and SEC1 (EC).
+ *
+ * <p>The JDK reads PKCS#8 only; the other two are wrapped into it by hand (RFC 5208, RFC 5915), which avoids loading
+ * Bouncy Castle at every start.
+ */
+final class ClientKeys {
+
+    private static final byte[] RSA = HexFormat.of().parseHex("300d06092a864886f70d0101010500");
+    private static final byte[] EC_OID = HexFormat.of().parseHex("06072a8648ce3d0201");
+    private static final byte[] VERSION_0 = {2, 1, 0};
+    private static final List<String> ALGORITHMS = List.of("EC", "RSA", "Ed25519");
+
+    private ClientKeys() {}
+
+    static PrivateKey read(Path file) {
+        List<Pem> blocks = PemFile.read(file);
+        for (Pem block : blocks) {
+            if (block.isEncrypted()) {
+                throw OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS,
+                        "key " + file + " is encrypted",
+                        "decrypt it to a file only you can read: openssl pkey -in " + file + " -out KEY");
+            }
+            if (block.isKey()) {
+                return parse(file, pkcs8(block, blocks));
+            }
+        }
+        String remedy = "give the PEM file that holds the client's key with --key, its certificate with --cert";
+        if (blocks.stream().anyMatch(Pem::isCertificate)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "no private key in " + file + ", but a certificate: the files may have been switched",
+                    remedy);
+        }
+        throw PemFile.without("private key", file, remedy);
+    }
+
+    private static PrivateKey parse(Path file, byte[] pkcs8) {
+        Optional<String> kind = KeyKind.of(pkcs8);
+        if (kind.isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "the private key in %s is %s, which TLS and etcd do not know".formatted(file, kind.get()),
+                    "use a key on P-256, P-384 or P-521, an RSA or an Ed25519 key");
+        }
+        PKCS8EncodedKeySpec encoded = new PKCS8EncodedKeySpec(pkcs8);
+        GeneralSecurityException last = null;
+        for (String algorithm : ALGORITHMS) {
+            try {
+                return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
+            } catch (GeneralSecurityException e) {
+                last = e;
+            }
+        }
+        throw new OperatorException(
+                new Failure(
+                        "cannot read the private key in " + file,
+                        "RSA, EC and Ed25519 keys can be read: check the file with openssl pkey -in " + file
+                                + " -noout -text",
+                        ExitCode.BAD_ARGUMENTS),
+                last);
+    }
+
+    private static byte[] pkcs8(Pem block, List<Pem> blocks) {
+        return switch (block.type()) {
+            case "RSA PRIVATE KEY" -> Der.sequence(Der.concat(VERSION_0, RSA, Der.octets(block.content())));
+            case "EC PRIVATE KEY" -> {
+                byte[] algorithm = Der.sequence(Der.concat(EC_OID, curve(block, blocks)));
+                yield Der.sequence(Der.concat(VERSION_0, algorithm, Der.octets(block.content())));
+            }
+            default -> block.content();
+        };
+    }
+
+    /**
+     * The curve's object identifier, from the key itself or else from the EC PARAMETERS block that openssl writes
+     * before it.
+     */
+    private static byte[] curve(Pem key, List<Pem> blocks) {
+        byte[] within = Der.curveOfSec1(key.content());
+        if (within.length > 0) {
+            return within;
+        }
+        return blocks.stream()
+                .filter(block -> block.type().equals("EC PARAMETERS"))
+                .map(Pem::content)
+                .findFirst()
+                .orElse(within);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out why endpoints do not answer and combines the reasons into one failure. All endpoints are probed in
+ * parallel.
+ */
+final class ConnectionDiagnosis {
+
+    /** Enough for a round trip to anywhere. The endpoints have already had the full dial timeout before. */
+    private static final Duration LOOK = Duration.ofMillis(500);
+
+    private final TransportSecurity security;
+    private final Duration dialTimeout;
+
+    ConnectionDiagnosis(TransportSecurity security, Duration dialTimeout) {
+        this.security = security;
+        this.dialTimeout = dialTimeout;
+    }
+
+    /** The failure that says why none of the probed endpoints can be reached. */
+    OperatorException failure(Map<Endpoint, EndpointProblem> findings) {
+        boolean late = findings.values().stream().anyMatch(finding -> finding.kind() != EndpointProblem.Kind.FAULT);
+        return new OperatorException(new Failure(
+                what(findings), hint(findings), ExitCode.BAD_CONNECTION, late ? Refusal.UNANSWERED : Refusal.NONE));
+    }
+
+    /**
+     * The certificate that the server at {@code endpoint} presents, valid or not; empty for plain text and for Unix
+     * sockets.
+     */
+    Optional<X509Certificate> certificate(Endpoint endpoint) {
+        if (!security.secure(endpoint) || endpoint.socket().isPresent()) {
+            return Optional.empty();
+        }
+        return new EndpointProbe(endpoint, security, dialTimeout, dialTimeout)
+                .peek().stream().findFirst();
+    }
+
+    /** Whether something accepts connections at {@code endpoint}. */
+    boolean listens(Endpoint endpoint) {
+        return new EndpointProbe(endpoint, security, dialTimeout.dividedBy(8), dialTimeout).listens();
+    }
+
+    Map<Endpoint, EndpointProblem> look(List<Endpoint> endpoints) throws InterruptedException {
+        Map<Endpoint, FutureTask<EndpointProblem>> looks = new LinkedHashMap<>();
+        for (Endpoint endpoint : endpoints) {
+            FutureTask<EndpointProblem> look =
+                    new FutureTask<>(() -> new EndpointProbe(endpoint, security, LOOK, dialTimeout).look());
+            looks.put(endpoint, look);
+            Daemons.start("probe " + endpoint, look);
+        }
+        long end = System.nanoTime() + LOOK.toNanos() * 2;
+        Map<Endpoint, EndpointProblem> findings = new LinkedHashMap<>();
+        for (Map.Entry<Endpoint, FutureTask<EndpointProblem>> look : looks.entrySet()) {
+            findings.put(look.getKey(), await(look.getValue(), end));
+        }
+        return findings;
+    }
+
+    private EndpointProblem await(FutureTask<EndpointProblem> look, long end) throws InterruptedException {
+        try {
+            return look.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            look.cancel(true);
+            return EndpointProbe.silent(dialTimeout);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof OperatorException told) {
+                throw told;
+            }
+            throw new IllegalStateException(e.getCause());
+        }
+    }
+
+    private static String what(Map<Endpoint, EndpointProblem> findings) {
+        List<String> lines = new ArrayList<>();
+        findings.forEach((endpoint, finding) -> lines.add(endpoint + ": " + finding.cause()));
+        if (lines.size() == 1) {
+            return "cannot connect to " + lines.getFirst();
+        }
+        return "no endpoint can be reached:\n  " + String.join("\n  ", lines);
+    }
+
+    private static String hint(Map<Endpoint, EndpointProblem> findings) {
+        return findings.values().stream().map(EndpointProblem::hint).distinct().collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,268 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * Probes one endpoint with plain sockets, step by step as a call would: name, connection, TLS, first HTTP/2 frame. The
+ * last step is needed because with TLS 1.3 a server refuses a client's certificate only after the handshake.
+ */
+final class EndpointProbe {
+
+    private static final String PROTOCOL = "h2";
+    private static final byte[] PREFACE =
+            "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.ISO_8859_1);
+    private static final int FRAME_HEADER = 9;
+    private static final int FRAME_TYPE = 3;
+    private static final int SETTINGS = 4;
+    private static final int ATTEMPTS = 4;
+
+    private final Endpoint endpoint;
+    private final TransportSecurity security;
+    private final int patience;
+    private final Duration dialTimeout;
+
+    EndpointProbe(Endpoint endpoint, TransportSecurity security, Duration patience, Duration dialTimeout) {
+        this.endpoint = endpoint;
+        this.security = security;
+        this.patience = Math.clamp(patience.toMillis(), 1, Integer.MAX_VALUE); // 0 would mean forever
+        this.dialTimeout = dialTimeout;
+    }
+
+    EndpointProblem look() {
+        Optional<Path> file = endpoint.socket();
+        if (file.isPresent()) {
+            return new SocketProbe(file.get(), dialTimeout).look();
+        }
+        InetSocketAddress address = new InetSocketAddress(endpoint.host(), endpoint.port());
+        if (address.isUnresolved()) {
+            return new EndpointProblem(
+                    "the name " + endpoint.host() + " does not resolve (no such host)",
+                    "check the spelling, this machine's DNS and /etc/hosts");
+        }
+        try (Socket socket = connect()) {
+            return security.secure(endpoint) ? lookSecure(socket, ATTEMPTS) : lookPlain(socket);
+        } catch (SocketTimeoutException e) {
+            return unreachable("no answer to the connection attempt within " + seconds(dialTimeout));
+        } catch (ConnectException e) {
+            return refused(e);
+        } catch (IOException e) {
+            return unreachable("the host cannot be reached: " + e.getMessage());
+        }
+    }
+
+    boolean listens() {
+        Optional<Path> file = endpoint.socket();
+        if (file.isPresent()) {
+            return new SocketProbe(file.get(), dialTimeout).listens();
+        }
+        InetSocketAddress address = new InetSocketAddress(endpoint.host(), endpoint.port());
+        if (address.isUnresolved()) {
+            return false;
+        }
+        try (Socket socket = connect()) {
+            return socket.isConnected();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /**
+     * The problem reported if the probe itself took too long. More likely this machine is overloaded than the other
+     * one.
+     */
+    static EndpointProblem silent(Duration dialTimeout) {
+        return new EndpointProblem(
+                "no answer within " + seconds(dialTimeout),
+                "is etcd there paused or its host overloaded? check systemctl status etcd, or raise --dial-timeout",
+                EndpointProblem.Kind.MAY_PASS);
+    }
+
+    private EndpointProblem refused(ConnectException cause) {
+        String message = String.valueOf(cause.getMessage());
+        if (!message.contains("refused")) {
+            return unreachable("the host cannot be reached: " + message);
+        }
+        return new EndpointProblem(
+                "nothing listens there (connection refused)",
+                "is etcd running there? check systemctl status etcd, the port, and its listen-client-urls");
+    }
+
+    private static EndpointProblem unreachable(String cause) {
+        return new EndpointProblem(
+                cause, "is the host up? check the address, routes and firewalls between here and there");
+    }
+
+    private EndpointProblem lookSecure(Socket socket, int attempts) throws IOException {
+        try (SSLSocket tls = secure(socket, security.context())) {
+            tls.startHandshake();
+            return greeted(tls);
+        } catch (SocketTimeoutException e) {
+            return frozen();
+        } catch (SSLException e) {
+            return speaksPlain() ? plainText() : new TlsFailures(endpoint, security).explain(e, peek());
+        } catch (IOException e) {
+            return speaksPlain() ? plainText() : cutOff(e, attempts);
+        }
+    }
+
+    /**
+     * Probes again after the connection broke. A server that refuses the client's certificate sends an alert and closes
+     * the connection, but the alert is lost if the client is still writing.
+     */
+    private EndpointProblem cutOff(IOException cause, int attempts) throws IOException {
+        if (security.ownFaults().isEmpty()) {
+            return closed(cause);
+        }
+        if (attempts == 1) {
+            return new TlsFailures(endpoint, security).ownFault().orElseGet(() -> closed(cause));
+        }
+        try (Socket socket = connect()) {
+            return lookSecure(socket, attempts - 1);
+        }
+    }
+
+    /**
+     * Handles a connection whose handshake succeeded. etcd checks its revocation list only then, and closes the
+     * connection without an alert.
+     */
+    private EndpointProblem greeted(SSLSocket tls) throws IOException {
+        boolean agreed = PROTOCOL.equals(tls.getApplicationProtocol());
+        try {
+            if (greet(tls)) {
+                return slow();
+            }
+        } catch (SocketTimeoutException | SSLException e) {
+            throw e;
+        } catch (IOException e) {
+            if (!agreed) {
+                throw e;
+            }
+        }
+        return agreed ? new TlsFailures(endpoint, security).ownFault().orElseGet(EndpointProbe::turnedAway) : notEtcd();
+    }
+
+    private static EndpointProblem turnedAway() {
+        return new EndpointProblem(
+                "it closed the connection right after the TLS handshake",
+                "is the client certificate revoked (client-crl-file)? look for \"rejected connection\" in etcd's log"
+                        + " there");
+    }
+
+    private EndpointProblem lookPlain(Socket socket) {
+        try {
+            if (greet(socket)) {
+                return slow();
+            }
+        } catch (SocketTimeoutException e) {
+            return frozen();
+        } catch (IOException e) {
+            return speaksTls() ? tlsNeeded() : closed(e);
+        }
+        return speaksTls() ? tlsNeeded() : notEtcd();
+    }
+
+    private static EndpointProblem frozen() {
+        return new EndpointProblem(
+                "it accepts connections but does not answer: the process hangs",
+                "etcd there is paused, overloaded, or waiting for a quorum since its start; run recover to find out",
+                EndpointProblem.Kind.UNANSWERED);
+    }
+
+    private EndpointProblem slow() {
+        return new EndpointProblem(
+                "not ready within " + seconds(dialTimeout) + ", though it answers now",
+                "try again, or raise --dial-timeout",
+                EndpointProblem.Kind.MAY_PASS);
+    }
+
+    private static EndpointProblem closed(IOException cause) {
+        return new EndpointProblem(
+                "it closed the connection: " + cause.getMessage(),
+                "check etcd's log there, and any proxy or firewall in between");
+    }
+
+    private static EndpointProblem notEtcd() {
+        return new EndpointProblem(
+                "what listens there is not etcd's client port: it does not speak HTTP/2",
+                "check the port: clients usually reach etcd at 2379, its peers at 2380");
+    }
+
+    private EndpointProblem plainText() {
+        return new EndpointProblem(
+                "it speaks plain text, not TLS", "write http://" + endpoint.authority() + " to connect without TLS");
+    }
+
+    private EndpointProblem tlsNeeded() {
+        return new EndpointProblem(
+                "it speaks TLS, not plain text",
+                "write https://" + endpoint.authority()
+                        + " and give --cacert, and --cert with --key if it asks for them");
+    }
+
+    private boolean speaksPlain() {
+        try (Socket socket = connect()) {
+            return greet(socket);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private boolean speaksTls() {
+        return !peek().isEmpty();
+    }
+
+    /** The certificates the server presents, valid or not, its own first. */
+    List<X509Certificate> peek() {
+        TrustEveryone trust = new TrustEveryone();
+        try (Socket socket = connect();
+                SSLSocket tls = secure(socket, security.blindContext(trust))) {
+            tls.startHandshake();
+            return trust.seen();
+        } catch (IOException e) {
+            return trust.seen();
+        }
+    }
+
+    private Socket connect() throws IOException {
+        Socket socket = new Socket();
+        socket.setSoTimeout(patience);
+        socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), patience);
+        return socket;
+    }
+
+    private SSLSocket secure(Socket socket, SSLContext context) throws IOException {
+        SSLSocket tls =
+                (SSLSocket) context.getSocketFactory().createSocket(socket, endpoint.host(), endpoint.port(), true);
+        SSLParameters parameters = tls.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {PROTOCOL});
+        tls.setSSLParameters(parameters);
+        return tls;
+    }
+
+    /** Sends the HTTP/2 preface and returns whether the other side answers in HTTP/2. */
+    private static boolean greet(Socket socket) throws IOException {
+        socket.getOutputStream().write(PREFACE);
+        socket.getOutputStream().flush();
+        byte[] answer = socket.getInputStream().readNBytes(FRAME_HEADER);
+        return answer.length == FRAME_HEADER && answer[FRAME_TYPE] == SETTINGS;
+    }
+
+    static String seconds(Duration duration) {
+        return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + "s" : duration.toMillis() + "ms";
+    }
+}

@@ -1,0 +1,27 @@
+package dev.quorate.adapter.etcd.grpc;
+
+/**
+ * Why an endpoint cannot be used.
+ *
+ * @param cause the reason, worded to follow the endpoint and a colon
+ * @param hint what to do next
+ */
+record EndpointProblem(String cause, String hint, Kind kind) {
+
+    enum Kind {
+        /** Lasts until somebody fixes it. */
+        FAULT,
+        /** The endpoint accepts connections but does not answer: it hangs or is overloaded. */
+        UNANSWERED,
+        /** A second attempt may succeed at once: nothing is wrong any more, or the probe took too long. */
+        MAY_PASS
+    }
+
+    EndpointProblem(String cause, String hint) {
+        this(cause, hint, Kind.FAULT);
+    }
+
+    boolean mayPass() {
+        return kind == Kind.MAY_PASS;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.Access;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.Keys;
+import dev.quorate.adapter.etcd.Leases;
+import dev.quorate.adapter.etcd.Maintenance;
+import dev.quorate.adapter.etcd.Membership;
+import dev.quorate.adapter.etcd.Watches;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A client of a cluster through the given endpoints. Clients of single endpoints made from it share its channels. */
+final class GrpcClient implements EtcdClient {
+
+    private final List<Endpoint> endpoints;
+    private final Channels channels;
+    private final Calls calls;
+    private final boolean root;
+
+    GrpcClient(EtcdSettings settings) {
+        endpoints = settings.endpoints();
+        channels = new Channels(settings);
+        calls = new Calls(
+                endpoints,
+                channels,
+                new TokenAuthentication(settings.credentials()),
+                settings.timeouts(),
+                settings.readOnly());
+        root = true;
+    }
+
+    private GrpcClient(GrpcClient parent, Endpoint endpoint) {
+        endpoints = List.of(endpoint);
+        channels = parent.channels;
+        calls = parent.calls.at(endpoint);
+        root = false;
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return endpoints;
+    }
+
+    @Override
+    public Keys keys() {
+        return new GrpcKeys(calls);
+    }
+
+    @Override
+    public Watches watches() {
+        return new GrpcWatches(calls);
+    }
+
+    @Override
+    public Leases leases() {
+        return new GrpcLeases(calls);
+    }
+
+    @Override
+    public Membership membership() {
+        return new GrpcMembership(calls);
+    }
+
+    @Override
+    public Maintenance maintenance() {
+        return new GrpcMaintenance(calls);
+    }
+
+    @Override
+    public Access access() {
+        return new GrpcAccess(calls);
+    }
+
+    @Override
+    public EtcdClient at(Endpoint endpoint) {
+        return new GrpcClient(this, endpoint);
+    }
+
+    @Override
+    public Optional<X509Certificate> serverCertificate(Endpoint endpoint) {
+        return channels.diagnosis().certificate(endpoint);
+    }
+
+    @Override
+    public boolean listens(Endpoint endpoint) {
+        return channels.diagnosis().listens(endpoint);
+    }
+
+    @Override
+    public String metrics(Endpoint endpoint) {
+        return channels.metrics().of(endpoint);
+    }
+
+    @Override
+    public Optional<String> unready(Endpoint endpoint, Duration patience) {
+        return channels.unready(endpoint, patience);
+    }
+
+    @Override
+    public void close() {
+        if (root) {
+            channels.close();
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
+
+/** Creates clients that use gRPC. */
+public final class GrpcClients implements EtcdClientFactory {
+
+    @Override
+    public EtcdClient connect(EtcdSettings settings) {
+        return new GrpcClient(settings);
+    }
+}

@@ -1,0 +1,128 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.DeleteRequest;
+import dev.quorate.adapter.etcd.DeleteResponse;
+import dev.quorate.adapter.etcd.FirstKeys;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.KeyValue;
+import dev.quorate.adapter.etcd.Keys;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.adapter.etcd.PutResponse;
+import dev.quorate.adapter.etcd.RangePages;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.RangeRequest.ModificationBounds;
+import dev.quorate.adapter.etcd.RangeResponse;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.etcd.TxnRequest;
+import dev.quorate.adapter.etcd.TxnResponse;
+import dev.quorate.adapter.etcd.UnexpectedAnswer;
+import io.etcd.jetcd.api.CompactionRequest;
+import io.etcd.jetcd.api.CompactionResponse;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.DeleteRangeResponse;
+import io.etcd.jetcd.api.KVGrpc;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The KV service. */
+final class GrpcKeys implements Keys {
+
+    private static final Rpc<io.etcd.jetcd.api.RangeRequest, io.etcd.jetcd.api.RangeResponse> RANGE =
+            Rpc.read(KVGrpc.getRangeMethod());
+    private static final Rpc<io.etcd.jetcd.api.RangeRequest, io.etcd.jetcd.api.RangeResponse> LOCAL_RANGE =
+            RANGE.local();
+    private static final Rpc<io.etcd.jetcd.api.PutRequest, io.etcd.jetcd.api.PutResponse> PUT =
+            Rpc.write(KVGrpc.getPutMethod());
+    private static final Rpc<DeleteRangeRequest, DeleteRangeResponse> DELETE = Rpc.write(KVGrpc.getDeleteRangeMethod());
+    private static final Rpc<io.etcd.jetcd.api.TxnRequest, io.etcd.jetcd.api.TxnResponse> TXN =
+            Rpc.write(KVGrpc.getTxnMethod());
+    private static final Rpc<CompactionRequest, CompactionResponse> COMPACT = Rpc.write(KVGrpc.getCompactMethod());
+
+    private final Calls calls;
+
+    GrpcKeys(Calls calls) {
+        this.calls = calls;
+    }
+
+    @Override
+    public RangeResponse range(RangeRequest request) {
+        return Responses.range(send(request));
+    }
+
+    @Override
+    public RangePages pages(RangeRequest request) {
+        return new Paging(this::send, this::large, request).open();
+    }
+
+    @Override
+    public FirstKeys first(KeyRange range, int count) {
+        RangeRequest request = RangeRequest.of(range).withKeysOnly(true).withSerializable(true);
+        return RangeStream.open(calls, request)
+                .flatMap(stream -> first(stream, count))
+                .orElseGet(() -> first(range(request.withLimit(count))));
+    }
+
+    /** Reads the stream until there are enough keys, then closes it; empty if the stream ends early. */
+    private static Optional<FirstKeys> first(RangeStream stream, int count) {
+        List<Bytes> keys = new ArrayList<>();
+        try (stream) {
+            while (keys.size() < count && !stream.complete()) {
+                Optional<io.etcd.jetcd.api.RangeResponse> part = stream.next();
+                if (part.isEmpty()) {
+                    return Optional.empty();
+                }
+                part.get().getKvsList().forEach(keyValue -> keys.add(Responses.bytes(keyValue.getKey())));
+            }
+            return Optional.of(new FirstKeys(keys, !stream.complete(), keys.size()));
+        }
+    }
+
+    private static FirstKeys first(RangeResponse counted) {
+        List<Bytes> keys = counted.keyValues().stream().map(KeyValue::key).toList();
+        return new FirstKeys(keys, counted.more(), counted.count());
+    }
+
+    private PageSource large(RestOfRange all) {
+        GrpcKeys bulk = new GrpcKeys(calls.bulk());
+        return StreamedPages.open(bulk.calls, all, rest -> new FetchedPages(bulk::send, rest));
+    }
+
+    @Override
+    public PutResponse put(PutRequest request) {
+        if (request.ignoreValue() || request.ignoreLease()) {
+            NeededVersion.OF_KEEPING.require(calls);
+        }
+        return Responses.put(calls.call(PUT, Requests.put(request)));
+    }
+
+    @Override
+    public DeleteResponse delete(DeleteRequest request) {
+        return Responses.delete(calls.call(DELETE, Requests.delete(request)));
+    }
+
+    @Override
+    public TxnResponse transact(TxnRequest request) {
+        return Responses.txn(calls.call(TXN, Requests.txn(request)));
+    }
+
+    @Override
+    public ResponseHeader compact(long revision, boolean physical) {
+        CompactionRequest request = CompactionRequest.newBuilder()
+                .setRevision(revision)
+                .setPhysical(physical)
+                .build();
+        return Responses.header(calls.call(COMPACT, request).getHeader());
+    }
+
+    private io.etcd.jetcd.api.RangeResponse send(RangeRequest request) {
+        io.etcd.jetcd.api.RangeResponse answer =
+                calls.call(request.serializable() ? LOCAL_RANGE : RANGE, Requests.range(request));
+        boolean all = !request.countOnly() && request.bounds().equals(ModificationBounds.NONE);
+        if (all && answer.getCount() > 0 && answer.getKvsCount() == 0) {
+            throw UnexpectedAnswer.of("a range of " + answer.getCount() + " keys without any");
+        }
+        return answer;
+    }
+}

@@ -1,0 +1,22 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.WatchRequest;
+import dev.quorate.adapter.etcd.WatchResponse;
+import dev.quorate.adapter.etcd.Watches;
+import java.util.function.Consumer;
+
+/** The Watch service. Each watch has its own stream. */
+final class GrpcWatches implements Watches {
+
+    private final Calls calls;
+
+    GrpcWatches(Calls calls) {
+        this.calls = calls;
+    }
+
+    @Override
+    public Watch open(WatchRequest request, Consumer<WatchResponse> listener) {
+        boolean history = request.startRevision() > 0;
+        return RunningWatch.begin(history ? calls.bulk() : calls, request, listener);
+    }
+}

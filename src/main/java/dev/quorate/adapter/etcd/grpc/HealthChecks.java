@@ -1,0 +1,122 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.FairStopwatch;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Reads a member's own health checks, at {@code /livez} and {@code /readyz} of its client URL (etcd 3.4.29, 3.5.11 and
+ * newer). A check that cannot be completed gets no answer instead of a bad one: etcd waits as long as its client does.
+ */
+record HealthChecks(HttpPages pages) {
+
+    private static final Pattern FAILED = Pattern.compile("(?m)^\\[-](\\w+) failed: (.*)$");
+
+    /** Fails on every learner. Not reported, because the member's role already shows it. */
+    private static final String LEARNS = "non_learner";
+
+    private static final int OK = 200;
+    private static final int UNAVAILABLE = 503;
+    private static final int LONGEST_PAGE = 1 << 16;
+
+    /** The result of reading one page. */
+    private record Page(Outcome outcome, String text) {
+        static final Page SILENT = new Page(Outcome.SILENT, "");
+        static final Page UNKNOWN = new Page(Outcome.UNKNOWN, "");
+    }
+
+    private enum Outcome {
+        GOOD,
+        BAD,
+        SILENT,
+        /** The member has no such page, or it cannot be reached. */
+        UNKNOWN
+    }
+
+    /**
+     * Why the member is not ready to serve clients. Empty if it is ready or does not say, or if this process could not
+     * run for long enough to receive the answer.
+     */
+    Optional<String> complaint(Endpoint endpoint, Duration patience) {
+        long end = System.nanoTime() + patience.toNanos();
+        FairStopwatch watch = FairStopwatch.start();
+        HttpClient client = pages.client(endpoint, patience);
+        try {
+            var ready = get(client, endpoint, "/readyz");
+            var alive = get(client, endpoint, "/livez");
+            Page readiness = await(ready, end);
+            if (readiness.outcome() == Outcome.SILENT && watch.elapsed().compareTo(patience.dividedBy(2)) < 0) {
+                return Optional.empty();
+            }
+            return switch (readiness.outcome()) {
+                case GOOD, UNKNOWN -> Optional.empty();
+                case BAD -> failures(readiness);
+                case SILENT -> silence(await(alive, end), EndpointProbe.seconds(patience));
+            };
+        } finally {
+            client.shutdownNow();
+        }
+    }
+
+    private static Optional<String> silence(Page life, String waited) {
+        return switch (life.outcome()) {
+            case GOOD -> Optional.of("it reads its own data, but read nothing that needs the others within " + waited);
+            case BAD -> failures(life);
+            case SILENT ->
+                Optional.of("it read nothing within " + waited
+                        + ", not even its own data: is it being defragmented, or its disk slow?");
+            case UNKNOWN -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> failures(Page page) {
+        String failures = FAILED.matcher(page.text())
+                .results()
+                .filter(check -> !check.group(1).equals(LEARNS))
+                .map(check -> check.group(1).replace('_', ' ') + ": " + check.group(2))
+                .sorted()
+                .collect(Collectors.joining("; "));
+        return Optional.of(failures).filter(text -> !text.isEmpty());
+    }
+
+    private CompletableFuture<HttpResponse<String>> get(HttpClient client, Endpoint endpoint, String path) {
+        URI page;
+        try {
+            page = pages.address(endpoint, path);
+        } catch (OperatorException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        HttpRequest request = HttpRequest.newBuilder(page).build();
+        return client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), LONGEST_PAGE));
+    }
+
+    private static Page await(CompletableFuture<HttpResponse<String>> answer, long end) {
+        try {
+            HttpResponse<String> page = answer.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+            return switch (page.statusCode()) {
+                case OK -> new Page(Outcome.GOOD, page.body());
+                case UNAVAILABLE -> new Page(Outcome.BAD, page.body());
+                default -> Page.UNKNOWN;
+            };
+        } catch (TimeoutException e) {
+            return Page.SILENT;
+        } catch (ExecutionException e) {
+            return Page.UNKNOWN;
+        } catch (InterruptedException e) {
+            throw Calls.interrupted(e);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a member's Prometheus metrics, at {@code /metrics} of its client URL. Connections stay open until this is closed,
+ * because some commands read the metrics every second.
+ */
+final class MetricsPage implements AutoCloseable {
+
+    /** In bytes; far more than etcd sends. */
+    private static final int LONGEST_PAGE = 1 << 26;
+
+    private final HttpPages pages;
+    private final Duration timeout;
+
+    /** One client for endpoints with TLS, and one for those without. */
+    private final Map<Boolean, HttpClient> clients = new HashMap<>();
+
+    MetricsPage(HttpPages pages, Duration timeout) {
+        this.pages = pages;
+        this.timeout = timeout;
+    }
+
+    String of(Endpoint endpoint) {
+        URI page = pages.address(endpoint, "/metrics");
+        try {
+            HttpRequest request = HttpRequest.newBuilder(page)
+                    .timeout(timeout)
+                    .header("Accept-Encoding", "gzip")
+                    .build();
+            HttpResponse<byte[]> answer =
+                    client(endpoint).send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), LONGEST_PAGE));
+            if (answer.statusCode() != 200) {
+                throw failed(page, "status " + answer.statusCode(), null);
+            }
+            return text(answer);
+        } catch (IOException e) {
+            throw failed(page, String.valueOf(e.getMessage()), e);
+        } catch (InterruptedException e) {
+            throw Calls.interrupted(e);
+        }
+    }
+
+    /** The page, which members compress to about a tenth. */
+    private static String text(HttpResponse<byte[]> answer) throws IOException {
+        boolean compressed = answer.headers()
+                .firstValue("Content-Encoding")
+                .filter("gzip"::equals)
+                .isPresent();
+        if (!compressed) {
+            return new String(answer.body(), StandardCharsets.UTF_8);
+        }
+        try (InputStream content = new GZIPInputStream(new ByteArrayInputStream(answer.body()))) {
+            return new String(content.readNBytes(LONGEST_PAGE), StandardCharsets.UTF_8);
+        }
+    }
+
+    private synchronized HttpClient client(Endpoint endpoint) {
+        return clients.computeIfAbsent(pages.secure(endpoint), _ -> pages.client(endpoint, timeout));
+    }
+
+    @Override
+    public synchronized void close() {
+        clients.values().forEach(HttpClient::shutdownNow);
+        clients.clear();
+    }
+
+    private static OperatorException failed(URI page, String reason, @Nullable Throwable cause) {
+        return new OperatorException(
+                new Failure(
+                        "cannot read " + page + ": " + reason,
+                        "check that the member answers there: endpoint status",
+                        ExitCode.BAD_CONNECTION),
+                cause);
+    }
+}

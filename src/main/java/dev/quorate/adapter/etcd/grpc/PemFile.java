@@ -1,0 +1,112 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.x509.OtherFile;
+import dev.quorate.adapter.x509.Pem;
+import dev.quorate.base.environment.SmallFile;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the client's PEM files. Errors are worded as in etcdctl. */
+final class PemFile {
+
+    private static final String CHECK = "check the path and that you may read it";
+
+    private PemFile() {}
+
+    static List<Pem> read(Path file) {
+        return Pem.readableBlocks(text(file));
+    }
+
+    /**
+     * The certificates in {@code file}, in order; at least one. Damaged ones are skipped, as Go does in a bundle,
+     * unless no other is left.
+     */
+    static List<X509Certificate> certificates(Path file) {
+        List<X509Certificate> certificates = new ArrayList<>();
+        OperatorException damage = null;
+        for (Pem block : read(file)) {
+            if (block.isCertificate()) {
+                try {
+                    certificates.add(certificate(file, block));
+                } catch (OperatorException e) {
+                    damage = e;
+                }
+            }
+        }
+        if (certificates.isEmpty()) {
+            throw damage == null ? none(file) : damage;
+        }
+        return certificates;
+    }
+
+    /** As {@link #certificates}, but the first one is the client's own and must not be damaged. */
+    static List<X509Certificate> chain(Path file) {
+        Optional<Pem> own = read(file).stream().filter(Pem::isCertificate).findFirst();
+        if (own.isPresent()) {
+            certificate(file, own.get());
+        }
+        return certificates(file);
+    }
+
+    /** The error for a file without certificates. As in etcdctl, it says if the file has a private key instead. */
+    private static OperatorException none(Path file) {
+        if (read(file).stream().anyMatch(Pem::isKey)) {
+            return OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "no certificate in " + file + ", but a private key: the files may have been switched",
+                    "--cert is the certificate, --key its key, --cacert the certificate of the authority");
+        }
+        return without("certificate", file, "give a PEM file that holds one");
+    }
+
+    /** @param remedy the hint, unless the content of the file suggests a better one */
+    static OperatorException without(String what, Path file, String remedy) {
+        Optional<OtherFile> other = OtherFile.of(file, text(file).getBytes(StandardCharsets.ISO_8859_1));
+        return OperatorException.of(
+                ExitCode.BAD_ARGUMENTS,
+                "no " + what + " in " + file + other.map(OtherFile::what).orElse(""),
+                other.map(OtherFile::remedy).orElse(remedy));
+    }
+
+    private static X509Certificate certificate(Path file, Pem block) {
+        try {
+            CertificateFactory factory = CertificateFactory.getInstance("X.509");
+            return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.content()));
+        } catch (CertificateException e) {
+            throw unreadable(file, "CERTIFICATE", e);
+        }
+    }
+
+    private static String text(Path file) {
+        try {
+            return new String(SmallFile.read(file), StandardCharsets.ISO_8859_1);
+        } catch (NoSuchFileException e) {
+            throw new OperatorException(
+                    new Failure("open " + file + ": no such file or directory", CHECK, ExitCode.BAD_ARGUMENTS), e);
+        } catch (IOException e) {
+            throw new OperatorException(
+                    new Failure("cannot read " + file + ": " + e.getMessage(), CHECK, ExitCode.BAD_ARGUMENTS), e);
+        }
+    }
+
+    private static OperatorException unreadable(Path file, String label, Exception cause) {
+        return new OperatorException(
+                new Failure(
+                        "the " + label + " block in " + file + " cannot be read: " + cause.getMessage(),
+                        "the file is damaged: copy it again",
+                        ExitCode.BAD_ARGUMENTS),
+                cause);
+    }
+}

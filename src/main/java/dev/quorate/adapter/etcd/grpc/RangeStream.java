@@ -1,0 +1,92 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.RangeRequest;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.ResponseOp;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
+import io.grpc.protobuf.ProtoUtils;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A range that etcd sends in parts at one revision ({@code KV.RangeStream}, since 3.7), without counting the remaining
+ * keys for each part. Older members, learners and proxies do not support it, and a stream ends with its connection: if
+ * one ends early, {@code Range} returns the rest or the error.
+ */
+final class RangeStream implements AutoCloseable {
+
+    /**
+     * Missing in jetcd's stubs. The request is that of {@code Range}. Each answer is a message with a range as its
+     * field 1, like one answer of a transaction.
+     */
+    private static final MethodDescriptor<io.etcd.jetcd.api.RangeRequest, ResponseOp> METHOD =
+            KVGrpc.getRangeMethod().toBuilder(
+                            ProtoUtils.marshaller(io.etcd.jetcd.api.RangeRequest.getDefaultInstance()),
+                            ProtoUtils.marshaller(ResponseOp.getDefaultInstance()))
+                    .setFullMethodName(MethodDescriptor.generateFullMethodName(KVGrpc.SERVICE_NAME, "RangeStream"))
+                    .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
+                    .build();
+
+    /** Number of parts in flight, of about 1.5 MiB each. */
+    private static final int AHEAD = 2;
+
+    private final AnswerStream<io.etcd.jetcd.api.RangeRequest, ResponseOp> stream;
+    private final Channels channels;
+    private final Duration patience;
+    private boolean complete;
+
+    private RangeStream(
+            AnswerStream<io.etcd.jetcd.api.RangeRequest, ResponseOp> stream, Channels channels, Duration patience) {
+        this.stream = stream;
+        this.channels = channels;
+        this.patience = patience;
+    }
+
+    /** Starts a stream; empty if the member in use is known not to support it, or if the call fails. */
+    static Optional<RangeStream> open(Calls calls, RangeRequest request) {
+        try {
+            Calls.StreamStart start = calls.startStream(Set.of());
+            Channels channels = calls.channels();
+            if (channels.withoutStreams(start.channel().endpoint())) {
+                return Optional.empty();
+            }
+            TracedRequests.sent(Rpc.read(METHOD), request);
+            var stream = AnswerStream.open(start, METHOD, CallOptions.DEFAULT, AHEAD);
+            stream.send(Requests.range(request));
+            stream.finish();
+            return Optional.of(new RangeStream(stream, channels, calls.commandTimeout()));
+        } catch (CallFailedException e) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            throw Calls.interrupted(e);
+        }
+    }
+
+    /** The next part; empty after the last one, or if the stream ended early or stalled. */
+    Optional<RangeResponse> next() {
+        try {
+            Optional<RangeResponse> part = stream.next(patience).map(ResponseOp::getResponseRange);
+            complete = part.isPresent() && part.get().hasHeader();
+            return part;
+        } catch (CallFailedException e) {
+            channels.notSent(e);
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            stream.close();
+            throw Calls.interrupted(e);
+        }
+    }
+
+    /** Whether the last part of the range has been read. */
+    boolean complete() {
+        return complete;
+    }
+
+    @Override
+    public void close() {
+        stream.close();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import io.grpc.MethodDescriptor;
+import java.util.Optional;
+
+/**
+ * A call of etcd's API, with the rules for sending it.
+ *
+ * @param effect whether it may be retried when it is unknown whether it arrived
+ * @param needsLeader whether a member that knows no leader is to refuse it at once instead of letting it hang
+ * @param since the first etcd version with this call; empty if every version in use has it
+ */
+record Rpc<Q, A>(MethodDescriptor<Q, A> method, Effect effect, boolean needsLeader, Optional<Since> since) {
+
+    /**
+     * The first etcd version that has a call.
+     *
+     * @param version such as {@code 3.5}
+     * @param command the command that makes the call, as operators know it
+     */
+    record Since(String version, String command) {}
+
+    enum Effect {
+        READ,
+        WRITE
+    }
+
+    static <Q, A> Rpc<Q, A> read(MethodDescriptor<Q, A> method) {
+        return new Rpc<>(method, Effect.READ, true, Optional.empty());
+    }
+
+    static <Q, A> Rpc<Q, A> write(MethodDescriptor<Q, A> method) {
+        return new Rpc<>(method, Effect.WRITE, true, Optional.empty());
+    }
+
+    /** Answered by the connected member itself, with or without a leader. */
+    Rpc<Q, A> local() {
+        return new Rpc<>(method, effect, false, since);
+    }
+
+    /** Available since etcd {@code version}; {@code command} is the command that makes the call. */
+    Rpc<Q, A> since(String version, String command) {
+        return new Rpc<>(method, effect, needsLeader, Optional.of(new Since(version, command)));
+    }
+
+    /** The name in etcd's API, such as {@code KV.Range}. */
+    String name() {
+        String service = method.getServiceName();
+        return service == null
+                ? method.getFullMethodName()
+                : service.substring(service.indexOf('.') + 1) + "." + method.getBareMethodName();
+    }
+}

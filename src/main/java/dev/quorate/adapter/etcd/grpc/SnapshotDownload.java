@@ -1,0 +1,67 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import com.google.protobuf.ByteString;
+import dev.quorate.adapter.etcd.Maintenance;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.SnapshotRequest;
+import io.etcd.jetcd.api.SnapshotResponse;
+import io.grpc.CallOptions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/** Downloads one member's database. */
+final class SnapshotDownload {
+
+    private static final Rpc<SnapshotRequest, SnapshotResponse> SNAPSHOT =
+            Rpc.read(MaintenanceGrpc.getSnapshotMethod());
+
+    /** Number of parts in flight, of 32 KiB each: enough that neither side waits for the other. */
+    private static final int AHEAD = 64;
+
+    /** Field number of the storage version in an answer. etcd sends it since 3.6; jetcd does not know it. */
+    private static final int VERSION = 4;
+
+    private final Calls calls;
+
+    SnapshotDownload(Calls calls) {
+        this.calls = calls;
+    }
+
+    /** Streams the database to {@code sink}. Returns the member's storage version, empty if it does not report one. */
+    String run(Maintenance.SnapshotSink sink) throws IOException {
+        try {
+            return download(sink);
+        } catch (CallFailedException e) {
+            throw calls.failures().explain(SNAPSHOT, e);
+        } catch (InterruptedException e) {
+            throw Calls.interrupted(e);
+        }
+    }
+
+    private String download(Maintenance.SnapshotSink sink)
+            throws CallFailedException, InterruptedException, IOException {
+        Duration patience = calls.dialTimeout();
+        try (AnswerStream<SnapshotRequest, SnapshotResponse> stream =
+                AnswerStream.open(calls.startStream(Set.of()), SNAPSHOT.method(), CallOptions.DEFAULT, AHEAD)) {
+            stream.send(SnapshotRequest.getDefaultInstance());
+            stream.finish();
+            String version = "";
+            Optional<SnapshotResponse> part = stream.nextWithin(patience);
+            while (part.isPresent()) {
+                version = version(part.get()).orElse(version);
+                sink.accept(
+                        part.get().getBlob().asReadOnlyByteBuffer(), part.get().getRemainingBytes());
+                part = stream.nextWithin(patience);
+            }
+            return version;
+        }
+    }
+
+    private static Optional<String> version(SnapshotResponse part) {
+        return part.getUnknownFields().getField(VERSION).getLengthDelimitedList().stream()
+                .map(ByteString::toStringUtf8)
+                .findFirst();
+    }
+}

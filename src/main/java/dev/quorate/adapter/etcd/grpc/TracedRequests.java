@@ -1,0 +1,56 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageOrBuilder;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.trace.LineTrace;
+import dev.quorate.kernel.output.Quoting;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Reports requests to the {@link LineTrace}, if there is one. */
+final class TracedRequests {
+    private TracedRequests() {}
+
+    static void sent(Rpc<?, ?> rpc, Object request) {
+        LineTrace.current().ifPresent(trace -> trace.sent(described(rpc, request)));
+    }
+
+    /** @throws OperatorException if the line is being traced, so that {@code request} is not sent */
+    static void withhold(Rpc<?, ?> rpc, Object request) {
+        Optional<LineTrace> trace = LineTrace.current();
+        if (trace.isPresent()) {
+            trace.get().withheld(described(rpc, request));
+            throw OperatorException.of(ExitCode.INVALID_INPUT, rpc.name() + " was not sent");
+        }
+    }
+
+    static LineTrace.Request described(Rpc<?, ?> rpc, Object request) {
+        return new LineTrace.Request(rpc.name(), fields((MessageOrBuilder) request));
+    }
+
+    private static String fields(MessageOrBuilder message) {
+        return message.getAllFields().entrySet().stream()
+                .map(field ->
+                        field.getKey().getName() + "=" + text(field.getKey().getName(), field.getValue()))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String text(String field, Object value) {
+        if (field.toLowerCase(Locale.ROOT).contains("password")) {
+            return "***";
+        }
+        return switch (value) {
+            case MessageOrBuilder message -> "{" + fields(message) + "}";
+            case List<?> items ->
+                items.stream().map(item -> text(field, item)).collect(Collectors.joining(", ", "[", "]"));
+            case ByteString bytes when field.equals("value") -> "(" + bytes.size() + " bytes)";
+            case ByteString bytes -> Quoting.of(bytes.toByteArray());
+            case Long id when field.endsWith("ID") || field.equals("lease") -> Long.toHexString(id);
+            default -> Quoting.of(value.toString());
+        };
+    }
+}

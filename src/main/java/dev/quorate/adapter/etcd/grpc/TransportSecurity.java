@@ -1,0 +1,205 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import io.netty.handler.codec.http2.Http2SecurityUtil;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The TLS settings of connections: whether to use TLS, which client certificate to present and which authorities to
+ * trust. Files are read when first needed.
+ */
+final class TransportSecurity {
+
+    /** Files in which operating systems keep the authorities they trust. Go looks for the same ones. */
+    private static final List<Path> SYSTEM_BUNDLES = List.of(
+            Path.of("/etc/ssl/certs/ca-certificates.crt"),
+            Path.of("/etc/pki/tls/certs/ca-bundle.crt"),
+            Path.of("/etc/ssl/cert.pem"));
+
+    private static final ApplicationProtocolConfig HTTP_2 = new ApplicationProtocolConfig(
+            ApplicationProtocolConfig.Protocol.ALPN,
+            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+            ApplicationProtocolNames.HTTP_2);
+
+    private final EtcdSettings.Tls tls;
+    private @Nullable SSLContext context;
+    private Optional<PresentingKeyManager> presenting = Optional.empty();
+    private boolean presentingRead;
+
+    TransportSecurity(EtcdSettings.Tls tls) {
+        this.tls = tls;
+    }
+
+    boolean secure(Endpoint endpoint) {
+        return tls.covers(endpoint);
+    }
+
+    /**
+     * For channels: the JDK's TLS, or BoringSSL for bulk.
+     *
+     * @param host the server's real name, if the channel uses a different one
+     */
+    SslContext netty(Traffic traffic, Optional<String> host) {
+        return traffic == Traffic.BULK ? boringSsl(host) : jdk(host);
+    }
+
+    /** Whether BoringSSL is available for this platform and supports the type of the client's key. */
+    boolean fasterInBulk() {
+        boolean knowsKey = tls.key().isEmpty()
+                || List.of("EC", "RSA")
+                        .contains(ClientKeys.read(tls.key().get()).getAlgorithm());
+        return knowsKey && OpenSsl.isAvailable();
+    }
+
+    private SslContext jdk(Optional<String> host) {
+        return new JdkSslContext(
+                host.isEmpty() ? context() : build(trustManagers(host)),
+                true,
+                Http2SecurityUtil.CIPHERS,
+                SupportedCipherSuiteFilter.INSTANCE,
+                HTTP_2,
+                ClientAuth.NONE,
+                null,
+                false);
+    }
+
+    private SslContext boringSsl(Optional<String> host) {
+        SslContextBuilder builder = SslContextBuilder.forClient()
+                .sslProvider(SslProvider.OPENSSL)
+                .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
+                .applicationProtocolConfig(HTTP_2);
+        presenting().ifPresent(builder::keyManager);
+        builder.trustManager(trustManagers(host)[0]);
+        try {
+            return builder.build();
+        } catch (SSLException e) {
+            throw new IllegalStateException("BoringSSL does not take what the JDK's TLS does", e);
+        }
+    }
+
+    /** For sockets; verifies servers unless that is turned off. */
+    synchronized SSLContext context() {
+        if (context == null) {
+            context = build(trustManagers(Optional.empty()));
+        }
+        return context;
+    }
+
+    /** For inspecting a server that would fail verification: {@code trust} keeps its certificates. */
+    SSLContext blindContext(TrustEveryone trust) {
+        return build(new TrustManager[] {trust});
+    }
+
+    boolean verifies() {
+        return !tls.skipVerify();
+    }
+
+    /** The checks of the client's own certificate, if one is given. */
+    Optional<ClientCertificateFaults> ownFaults() {
+        return presenting()
+                .flatMap(own -> tls.certificate()
+                        .flatMap(file -> tls.key()
+                                .map(key ->
+                                        new ClientCertificateFaults(file, own.chain(), key, own.key(), own.asked()))));
+    }
+
+    /** The checks of the certificates a server presents. */
+    ServerCertificateFaults faultsOf(List<X509Certificate> shown, String host) {
+        Optional<Path> bundle = bundle();
+        return new ServerCertificateFaults(
+                shown,
+                bundle.map(PemFile::certificates).orElse(List.of()),
+                tls.caCertificate().map(Path::toString).orElse("this system's authorities"),
+                host);
+    }
+
+    private SSLContext build(TrustManager[] trust) {
+        try {
+            SSLContext built = SSLContext.getInstance("TLS");
+            KeyManager[] presented =
+                    presenting().map(own -> new KeyManager[] {own}).orElse(null);
+            built.init(presented, trust, null);
+            return built;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK has no TLS", e);
+        }
+    }
+
+    private TrustManager[] trustManagers(Optional<String> host) {
+        return new TrustManager[] {tls.skipVerify() ? new TrustEveryone() : trusted(host)};
+    }
+
+    private synchronized Optional<PresentingKeyManager> presenting() {
+        if (!presentingRead) {
+            presenting = read();
+            presentingRead = true;
+        }
+        return presenting;
+    }
+
+    private Optional<PresentingKeyManager> read() {
+        if (tls.certificate().isPresent() != tls.key().isPresent()) {
+            String given = tls.certificate().isPresent()
+                    ? "a client certificate without its key"
+                    : "a client key without its certificate";
+            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, given, "give both --cert and --key, or neither");
+        }
+        return tls.certificate()
+                .flatMap(file ->
+                        tls.key().map(key -> new PresentingKeyManager(PemFile.chain(file), ClientKeys.read(key))));
+    }
+
+    private Optional<Path> bundle() {
+        return tls.caCertificate()
+                .or(() -> SYSTEM_BUNDLES.stream().filter(Files::isReadable).findFirst());
+    }
+
+    private ServerTrust trusted(Optional<String> host) {
+        Optional<Path> bundle = bundle();
+        List<X509Certificate> authorities = bundle.map(PemFile::certificates).orElse(List.of());
+        try {
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(bundle.isEmpty() ? null : store(authorities));
+            return new ServerTrust((X509TrustManager) factory.getTrustManagers()[0], authorities, host);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("cannot trust " + bundle, e);
+        }
+    }
+
+    private static KeyStore store(List<X509Certificate> authorities) throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        int number = 0;
+        for (X509Certificate authority : authorities) {
+            store.setCertificateEntry("ca" + number++, authority);
+        }
+        return store;
+    }
+}

@@ -1,0 +1,54 @@
+package dev.quorate.adapter.remote;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * How a command ended.
+ *
+ * @param host where it ran
+ * @param status its exit status; 128 plus the signal number if a signal ended it
+ */
+public record CommandResult(String host, ShellCommand command, int status, byte[] output, byte[] errors) {
+
+    private static final int TAIL_LINES = 5;
+
+    public boolean succeeded() {
+        return status == 0;
+    }
+
+    /** Standard output as text. */
+    public String text() {
+        return new String(output, StandardCharsets.UTF_8);
+    }
+
+    /** Standard error as text. */
+    public String errorText() {
+        return new String(errors, StandardCharsets.UTF_8);
+    }
+
+    /**
+     * This result, if the command succeeded.
+     *
+     * @throws OperatorException naming host, command and status, with the last lines of standard error
+     */
+    public CommandResult orThrow() {
+        if (succeeded()) {
+            return this;
+        }
+        String what = command.purpose()
+                .map(purpose -> "cannot %s on %s: status %d".formatted(purpose, host, status))
+                .orElseGet(() -> "'%s' ended with status %d on %s".formatted(command, status, host));
+        throw OperatorException.of(ExitCode.ERROR, what + tail());
+    }
+
+    private String tail() {
+        List<String> lines = errorText().strip().lines().toList();
+        if (lines.isEmpty()) {
+            return "";
+        }
+        return ": " + String.join("\n", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()));
+    }
+}

@@ -1,0 +1,40 @@
+package dev.quorate.adapter.remote;
+
+import java.nio.file.Path;
+
+/** A machine to inspect and change. All calls block, have a time limit and end when interrupted. */
+public interface Host {
+
+    /** The operator's name for it. */
+    String name();
+
+    /**
+     * Runs a command and waits until it ends, whatever its exit status.
+     *
+     * @throws dev.quorate.base.failure.OperatorException if it cannot be run at all or does not end in time
+     */
+    CommandResult run(ShellCommand command) throws InterruptedException;
+
+    /**
+     * Runs a command and passes on its output as it arrives. An interruption ends the command; over SSH, it ends the whole
+     * process group.
+     *
+     * @return its exit status
+     * @throws dev.quorate.base.failure.OperatorException if it cannot be run at all or does not end in time
+     */
+    int stream(ShellCommand command, CommandOutput output) throws InterruptedException;
+
+    /**
+     * The directory that the host's paths start with: {@code /}, except for a host that is only a directory of this machine.
+     * Code that chooses paths on a host must put them below this directory.
+     */
+    default Path root() {
+        return Path.of("/");
+    }
+
+    HostFiles files();
+
+    Services services();
+
+    HostFacts facts() throws InterruptedException;
+}

@@ -1,0 +1,16 @@
+package dev.quorate.adapter.remote;
+
+import java.util.function.ToIntFunction;
+
+/** A host that can only be inspected. Trying to change it is a bug in quorate and throws before anything is done. */
+public final class ReadOnlyHost extends GatedHost {
+
+    public ReadOnlyHost(Host host) {
+        super(host);
+    }
+
+    @Override
+    <T> T changing(HostChange change, Work<T> work, ToIntFunction<T> status) {
+        throw new IllegalStateException("a preview tried to " + change.text() + " on " + name());
+    }
+}

@@ -1,0 +1,45 @@
+package dev.quorate.adapter.remote;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A script for a host's shell. Messages show its purpose, never its text.
+ *
+ * @param purpose as an imperative: {@code read the journal}
+ * @param text for a POSIX shell; its arguments start at {@code $1}
+ */
+public record ShellScript(String purpose, String text) {
+
+    private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*\\n");
+
+    /** The script in {@code scripts/NAME.sh} next to this class, sent to hosts without its comments. */
+    public static ShellScript file(String name, String purpose) {
+        String file = "scripts/" + name + ".sh";
+        try (InputStream script = Objects.requireNonNull(ShellScript.class.getResourceAsStream(file), file)) {
+            String text = new String(script.readAllBytes(), StandardCharsets.UTF_8);
+            return new ShellScript(purpose, COMMENT.matcher(text).replaceAll(""));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The command for a script that only reads. */
+    public ShellCommand reads(Object... arguments) {
+        return ShellCommand.reads("sh", words(arguments)).called(purpose);
+    }
+
+    /** The command for a script that changes its host. */
+    public ShellCommand changes(Object... arguments) {
+        return ShellCommand.changes("sh", words(arguments)).called(purpose);
+    }
+
+    private Object[] words(Object... arguments) {
+        return Stream.concat(Stream.of("-c", text, "sh"), Stream.of(arguments)).toArray();
+    }
+}

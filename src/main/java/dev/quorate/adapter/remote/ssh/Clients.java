@@ -1,0 +1,133 @@
+package dev.quorate.adapter.remote.ssh;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import javax.net.SocketFactory;
+import net.schmizz.keepalive.KeepAlive;
+import net.schmizz.keepalive.KeepAliveProvider;
+import net.schmizz.keepalive.KeepAliveRunner;
+import net.schmizz.sshj.Config;
+import net.schmizz.sshj.DefaultConfig;
+import net.schmizz.sshj.SSHClient;
+import net.schmizz.sshj.common.Factory;
+import net.schmizz.sshj.transport.cipher.Cipher;
+
+/** Creates sshj clients, configured to avoid sshj's pitfalls. */
+final class Clients {
+
+    private static final int LOST_AFTER = 3;
+    private static final Set<String> WEAK_KEY_EXCHANGES =
+            Set.of("diffie-hellman-group1-sha1", "diffie-hellman-group14-sha1");
+
+    private final SshLimits limits;
+    private final Config config = config();
+
+    Clients(SshLimits limits) {
+        this.limits = limits;
+    }
+
+    /** A client that is not connected yet. */
+    SSHClient client(HostKeyCheck check) {
+        SSHClient client = new SSHClient(config);
+        client.addHostKeyVerifier(check);
+        client.setSocketFactory(new ImmediateSockets());
+        client.setConnectTimeout((int) limits.connect().toMillis());
+        client.setTimeout((int) limits.connect().toMillis());
+        client.getTransport().setTimeoutMs((int) limits.connect().toMillis());
+        return client;
+    }
+
+    /**
+     * Starts sending keep-alive requests. This happens after the login: a server does not accept them earlier, and the login
+     * may wait for an operator. sshj itself would start on connecting.
+     */
+    void keepAlive(SSHClient client) {
+        KeepAlive asking = client.getConnection().getKeepAlive();
+        asking.setKeepAliveInterval((int) limits.keepAlive().toSeconds());
+        if (asking instanceof KeepAliveRunner runner) {
+            runner.setMaxAliveCount(LOST_AFTER);
+        }
+        asking.setDaemon(true);
+        asking.start();
+    }
+
+    /**
+     * Removes algorithms that OpenSSH no longer offers by default. sshj still has them, and prefers hmac-sha1 and hmac-md5 to
+     * hmac-sha2.
+     */
+    private static Config config() {
+        DefaultConfig config = new DefaultConfig();
+        config.setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
+        config.setKeyExchangeFactories(without(config.getKeyExchangeFactories(), Clients::isWeakKeyExchange));
+        config.setCipherFactories(ciphers(config.getCipherFactories()));
+        config.setMACFactories(without(config.getMACFactories(), name -> !name.startsWith("hmac-sha2")));
+        config.setKeyAlgorithms(
+                without(config.getKeyAlgorithms(), name -> name.startsWith("ssh-dss") || name.startsWith("ssh-rsa")));
+        return config;
+    }
+
+    /** The fastest cipher comes first: the server takes the first one that it knows. */
+    private static List<Factory.Named<Cipher>> ciphers(List<Factory.Named<Cipher>> known) {
+        List<Factory.Named<Cipher>> ciphers = new ArrayList<>(List.of(JdkGcmCipher.factory()));
+        ciphers.addAll(without(known, name -> isWeakCipher(name) || name.equals(JdkGcmCipher.NAME)));
+        return ciphers;
+    }
+
+    private static boolean isWeakCipher(String name) {
+        return name.endsWith("-cbc") || !(name.startsWith("aes") || name.startsWith("chacha20"));
+    }
+
+    private static boolean isWeakKeyExchange(String name) {
+        return WEAK_KEY_EXCHANGES.contains(name) || name.contains("group-exchange-sha1");
+    }
+
+    private static <T> List<Factory.Named<T>> without(
+            List<Factory.Named<T>> factories, java.util.function.Predicate<String> unwanted) {
+        return factories.stream()
+                .filter(factory -> !unwanted.test(factory.getName()))
+                .toList();
+    }
+
+    /**
+     * Sends small packets at once: waiting for more data costs 40 ms per command. The sockets that sshj uses belong to
+     * channels, because waiting for a channel can be interrupted on any thread.
+     */
+    private static final class ImmediateSockets extends SocketFactory {
+
+        @Override
+        public Socket createSocket() throws IOException {
+            return new ShortBannerSocket(immediate(SocketChannel.open().socket()));
+        }
+
+        @Override
+        public Socket createSocket(String host, int port) throws IOException {
+            return immediate(new Socket(host, port));
+        }
+
+        @Override
+        public Socket createSocket(String host, int port, InetAddress localHost, int localPort) throws IOException {
+            return immediate(new Socket(host, port, localHost, localPort));
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port) throws IOException {
+            return immediate(new Socket(host, port));
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port, InetAddress localHost, int localPort)
+                throws IOException {
+            return immediate(new Socket(host, port, localHost, localPort));
+        }
+
+        private static Socket immediate(Socket socket) throws IOException {
+            socket.setTcpNoDelay(true);
+            return socket;
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.quorate.adapter.remote.ssh;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Explains why a server could not be reached. */
+final class ConnectFailure {
+
+    private static final int LONGEST_REASON = 300;
+
+    private ConnectFailure() {}
+
+    /** @param limit how long the client waited for an answer */
+    static OperatorException of(SshHop stop, IOException e, Duration limit) {
+        return new OperatorException(failure(stop, e, limit), e);
+    }
+
+    private static Failure failure(SshHop stop, IOException e, Duration limit) {
+        if (cause(e, UnknownHostException.class).isPresent()) {
+            return bad(
+                    "the name %s does not resolve".formatted(stop.address()),
+                    "check the spelling, name the address, or give it a HostName in ~/.ssh/config");
+        }
+        if (cause(e, NoRouteToHostException.class).isPresent()) {
+            return bad("no route to " + stop.place(), "check that the host is on and connected to the network");
+        }
+        if (e instanceof HandshakeTimeoutException late) {
+            return bad(
+                    "%s answers, but the SSH handshake did not finish within %d s"
+                            .formatted(stop.place(), late.seconds()),
+                    "check that sshd listens there, not another program: ssh -v " + stop.login());
+        }
+        if (isTimeout(e)) {
+            return bad(
+                    "no answer from %s within %d s".formatted(stop.place(), limit.toSeconds()),
+                    "check that the address is right, the host is on and no firewall is in between");
+        }
+        if (cause(e, ConnectException.class).isPresent()) {
+            return bad(
+                    "nothing listens on %s: connection refused".formatted(stop.place()),
+                    "check that sshd is running and listens on this port");
+        }
+        String why = why(e);
+        if (why.contains("Unable to reach a settlement")) {
+            return bad(
+                    "%s and this console have no SSH algorithm in common: %s".formatted(stop, why),
+                    "allow curve25519-sha256, an Ed25519, ECDSA or RSA host key and aes-ctr in its sshd_config");
+        }
+        return bad("cannot open an SSH connection to %s: %s".formatted(stop, why), "try: ssh " + stop.login());
+    }
+
+    /** sshj's message, which may quote the server. */
+    private static String why(IOException e) {
+        String words = e.getMessage();
+        if (words == null) {
+            return "the server ended the connection";
+        }
+        return words.length() <= LONGEST_REASON ? words : words.substring(0, LONGEST_REASON) + "...";
+    }
+
+    /** A connect timeout is a ConnectException if the kernel gives up first. */
+    private static boolean isTimeout(IOException e) {
+        return cause(e, SocketTimeoutException.class).isPresent()
+                || cause(e, java.util.concurrent.TimeoutException.class).isPresent()
+                || String.valueOf(e.getMessage()).contains("timed out")
+                || String.valueOf(e.getMessage()).startsWith("Timeout expired");
+    }
+
+    private static Failure bad(String what, String hint) {
+        return new Failure(what, hint, ExitCode.BAD_CONNECTION);
+    }
+
+    static <T extends Throwable> Optional<T> cause(Throwable thrown, Class<T> type) {
+        for (Throwable each = thrown; each != null; each = each.getCause()) {
+            if (type.isInstance(each)) {
+                return Optional.of(type.cast(each));
+            }
+        }
+        return Optional.empty();
+    }
+}

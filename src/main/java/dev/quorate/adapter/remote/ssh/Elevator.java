@@ -1,0 +1,134 @@
+package dev.quorate.adapter.remote.ssh;
+
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds out how the user of a connection becomes root, once per connection. */
+final class Elevator {
+
+    private final Secrets secrets;
+    private final SudoPasswords passwords;
+
+    Elevator(Secrets secrets, SudoPasswords passwords) {
+        this.secrets = secrets;
+        this.passwords = passwords;
+    }
+
+    /** @throws OperatorException if root is needed but the user cannot become root */
+    Elevation elevation(Runner runner, Sudo sudo) throws InterruptedException {
+        if (sudo == Sudo.NONE) {
+            return new Elevation.None();
+        }
+        String found = probe(runner);
+        return switch (found) {
+            case "root" -> new Elevation.None();
+            case "free" -> new Elevation.Free();
+            case "asks" -> withPassword(runner, sudo);
+            default ->
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "%s is not root and there is no sudo".formatted(runner.end()),
+                        "install sudo there, or log in as root: --ssh-user root");
+        };
+    }
+
+    private static String probe(Runner runner) throws InterruptedException {
+        ShellCommand probe = Elevation.PROBE.reads();
+        return runner.run(probe, new Elevation.None()).orThrow().text().strip();
+    }
+
+    private Elevation withPassword(Runner runner, Sudo sudo) throws InterruptedException {
+        SshHop end = runner.end();
+        passwords.requireUntried(end);
+        List<SudoPasswords.Given> given = sudo == Sudo.PASSWORDLESS ? List.of() : passwords.given();
+        if (sudo == Sudo.PASSWORDLESS || given.isEmpty() && !secrets.person()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "sudo needs a password for " + end,
+                    "run this at a terminal, give it with --sudo-password-file or --sudo-password-env, or let %s use sudo with NOPASSWD"
+                            .formatted(end.user()));
+        }
+        return given.isEmpty() ? asked(runner) : ofGiven(runner, given);
+    }
+
+    private Elevation ofGiven(Runner runner, List<SudoPasswords.Given> given) throws InterruptedException {
+        for (SudoPasswords.Given each : given) {
+            Elevation.Password password = new Elevation.Password(each.secret());
+            if (right(runner.run(ShellCommand.reads("true"), password), runner.end())) {
+                return password;
+            }
+        }
+        throw refused(
+                runner.end(),
+                "sudo of %s refuses %s".formatted(runner.end(), given.getLast()),
+                "its first line must be the password of %s there"
+                        .formatted(runner.end().user()));
+    }
+
+    private Elevation asked(Runner runner) throws InterruptedException {
+        SshHop end = runner.end();
+        Attempt attempt = new Attempt(runner);
+        try {
+            if (secrets.open("sudo " + end.user(), "Password for sudo of " + end + ": ", attempt)) {
+                return attempt.last();
+            }
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+        passwords.giveUp(end.user());
+        throw attempt.tried.isPresent()
+                ? refused(
+                        end,
+                        "sudo refuses the password of " + end,
+                        "try it there: ssh -t %s sudo true".formatted(end.login()))
+                : refused(end, "no password for sudo of " + end + " was given", "run it again and type it");
+    }
+
+    /** Tries a typed password. An operator who gave up on one host is not asked for the same user's password on the next. */
+    private final class Attempt implements Secrets.Lock {
+
+        private final Runner runner;
+        private Optional<Elevation.Password> tried = Optional.empty();
+
+        Attempt(Runner runner) {
+            this.runner = runner;
+        }
+
+        Elevation last() {
+            return tried.orElseThrow();
+        }
+
+        @Override
+        public boolean opensWith(char[] secret) throws InterruptedException {
+            Elevation.Password password = new Elevation.Password(secret);
+            tried = Optional.of(password);
+            return right(runner.run(ShellCommand.reads("true"), password), runner.end());
+        }
+
+        @Override
+        public boolean asks() {
+            return !passwords.gaveUp(runner.end().user());
+        }
+    }
+
+    private OperatorException refused(SshHop end, String what, String hint) {
+        return passwords.refused(end, OperatorException.of(ExitCode.ERROR, what, hint));
+    }
+
+    /** Whether sudo accepted the password. If the user may not use sudo at all, this throws instead of asking again. */
+    private boolean right(CommandResult result, SshHop end) {
+        if (result.errorText().contains("not in the sudoers file")
+                || result.errorText().contains("not allowed")) {
+            throw refused(
+                    end,
+                    "%s may not use sudo: %s".formatted(end, result.errorText().strip()),
+                    "have the user added to the group sudo, or log in as another: --ssh-user");
+        }
+        return result.succeeded();
+    }
+}

@@ -1,0 +1,21 @@
+package dev.quorate.adapter.remote.ssh;
+
+import java.io.IOException;
+import java.time.Duration;
+
+/** A server answered, but the handshake did not finish in time. */
+final class HandshakeTimeoutException extends IOException {
+
+    private static final long serialVersionUID = 1;
+
+    private final long seconds;
+
+    HandshakeTimeoutException(Duration limit, Exception cause) {
+        super("no end of the handshake", cause);
+        this.seconds = limit.toSeconds();
+    }
+
+    long seconds() {
+        return seconds;
+    }
+}

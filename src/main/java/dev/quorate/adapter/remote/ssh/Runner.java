@@ -1,0 +1,110 @@
+package dev.quorate.adapter.remote.ssh;
+
+import dev.quorate.adapter.remote.CommandOutput;
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+
+/** Runs commands on one connection. A command that is interrupted or takes too long is also ended on the host. */
+final class Runner {
+
+    private static final Duration ENDING = Duration.ofSeconds(4);
+
+    /** {@code $1} is the process group. The {@code kill} of dash does not accept {@code --}. */
+    private static final ShellScript END = ShellScript.file("end-command", "end a command");
+
+    private final Connection connection;
+
+    Runner(Connection connection) {
+        this.connection = connection;
+    }
+
+    SshHop end() {
+        return connection.end();
+    }
+
+    CommandResult run(ShellCommand command, Elevation elevation) throws InterruptedException {
+        var kept = new CollectedOutput();
+        int status = stream(command, elevation, new ByteArrayInputStream(command.input()), kept);
+        return new CommandResult(connection.host(), command, status, kept.output(), kept.errors());
+    }
+
+    int stream(ShellCommand command, Elevation elevation, InputStream input, CommandOutput output)
+            throws InterruptedException {
+        RemoteProcess process = new RemoteProcess(connection, output);
+        try {
+            return process.run(elevation.line(command), elevation.input(input), command.limit());
+        } catch (InterruptedException e) {
+            finish(process, elevation);
+            throw e;
+        } catch (TimeoutException e) {
+            finish(process, elevation);
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "'%s' did not finish within %d s on %s and was stopped"
+                            .formatted(command, command.limit().toSeconds(), connection.host()));
+        } catch (OutputLimitException e) {
+            finish(process, elevation);
+            throw new OperatorException(tooMuch(command), e);
+        } catch (IOException e) {
+            Interruptions.rethrow(e);
+            throw new OperatorException(lost(command, e), e);
+        }
+    }
+
+    private Failure tooMuch(ShellCommand command) {
+        return new Failure(
+                "'%s' wrote more than %d MiB on %s and was stopped"
+                        .formatted(command, CollectedOutput.LIMIT >> 20, connection.host()),
+                "let it write less, or to a file there; on a single host, host exec has no limit",
+                ExitCode.ERROR);
+    }
+
+    private Failure lost(ShellCommand command, IOException e) {
+        if (e instanceof NotBegunException) {
+            return new Failure(
+                    "the SSH connection to %s was lost before '%s': %s".formatted(end(), command, e.getMessage()),
+                    "run it again",
+                    ExitCode.BAD_CONNECTION);
+        }
+        boolean reads = command.access() == ShellCommand.Access.READS;
+        return new Failure(
+                "the SSH connection to %s was lost during '%s': %s".formatted(end(), command, e.getMessage()),
+                reads ? "run it again" : "it is unknown whether it finished: check that host, then run it again",
+                ExitCode.BAD_CONNECTION);
+    }
+
+    /**
+     * Ends the whole process group with another command, which runs as the same user: sshd may not signal processes of root.
+     * It runs on its own thread, so that a second Ctrl-C does not prevent it.
+     */
+    private void finish(RemoteProcess process, Elevation elevation) throws InterruptedException {
+        process.group().ifPresent(group -> {
+            Thread ending = Daemons.start("ssh kill", () -> end(group, elevation));
+            try {
+                ending.join(ENDING);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    private void end(long group, Elevation elevation) {
+        ShellCommand kill = END.changes(group);
+        RemoteProcess killing = new RemoteProcess(connection, new CollectedOutput());
+        try {
+            killing.run(elevation.line(kill), elevation.input(InputStream.nullInputStream()), ENDING);
+        } catch (IOException | InterruptedException | TimeoutException _) {
+            return;
+        }
+    }
+}

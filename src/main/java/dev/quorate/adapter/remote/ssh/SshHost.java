@@ -1,0 +1,122 @@
+package dev.quorate.adapter.remote.ssh;
+
+import dev.quorate.adapter.remote.CommandOutput;
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.HostFacts;
+import dev.quorate.adapter.remote.HostFiles;
+import dev.quorate.adapter.remote.Services;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.trace.LineTrace;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+
+/** A host over SSH. It connects on first use, and again if the connection was lost before a command started. */
+final class SshHost implements Host {
+
+    private final SshSettings settings;
+    private final SshConnector connector;
+    private final Elevator elevator;
+    private @Nullable Access access;
+    private @Nullable HostFacts facts;
+
+    /** A connection, and how its commands become root. */
+    private record Access(Connection connection, Runner runner, Elevation elevation) {}
+
+    SshHost(SshSettings settings, SshConnector connector, Elevator elevator) {
+        this.settings = settings;
+        this.connector = connector;
+        this.elevator = elevator;
+    }
+
+    @Override
+    public String name() {
+        return settings.name();
+    }
+
+    @Override
+    public CommandResult run(ShellCommand command) throws InterruptedException {
+        return onConnection(open -> open.runner().run(command, open.elevation()));
+    }
+
+    @Override
+    public int stream(ShellCommand command, CommandOutput output) throws InterruptedException {
+        return stream(command, new ByteArrayInputStream(command.input()), output);
+    }
+
+    int stream(ShellCommand command, InputStream input, CommandOutput output) throws InterruptedException {
+        return onConnection(open -> open.runner().stream(command, open.elevation(), input, output));
+    }
+
+    /** Work on a connection. */
+    @FunctionalInterface
+    private interface Use<T> {
+        T of(Access open) throws InterruptedException;
+    }
+
+    /** Connects again if the connection turns out to be lost: after a reboot of the host, this shows only when it is used. */
+    private <T> T onConnection(Use<T> use) throws InterruptedException {
+        LineTrace.current().ifPresent(trace -> trace.host(name() + " (SSH to " + settings.destination() + ")"));
+        Access open = access();
+        try {
+            return use.of(open);
+        } catch (OperatorException e) {
+            if (!(e.getCause() instanceof NotBegunException)) {
+                throw e;
+            }
+            leave(open);
+            return use.of(access());
+        }
+    }
+
+    private synchronized void leave(Access lost) {
+        if (lost.equals(access)) {
+            close();
+        }
+    }
+
+    @Override
+    public HostFiles files() {
+        return new SshFiles(this);
+    }
+
+    @Override
+    public Services services() {
+        return new SystemdServices(this);
+    }
+
+    @Override
+    public synchronized HostFacts facts() throws InterruptedException {
+        if (facts == null) {
+            facts = HostFacts.of(this);
+        }
+        return facts;
+    }
+
+    private synchronized Access access() throws InterruptedException {
+        if (access != null && access.connection().alive()) {
+            return access;
+        }
+        close();
+        facts = null;
+        Connection connection = connector.connect(settings);
+        try {
+            Runner runner = new Runner(connection);
+            access = new Access(connection, runner, elevator.elevation(runner, settings.sudo()));
+            return access;
+        } finally {
+            if (access == null) {
+                connection.close();
+            }
+        }
+    }
+
+    synchronized void close() {
+        if (access != null) {
+            access.connection().close();
+            access = null;
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package dev.quorate.adapter.remote.ssh;
+
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.adapter.remote.ServiceStatus.Running;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.adapter.remote.Services;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * systemd units. Starting does not wait until a unit of {@code Type=notify} is ready: an etcd member is ready only when there
+ * is a quorum.
+ */
+final class SystemdServices implements Services {
+
+    private static final Duration LONGEST_JOB = Duration.ofMinutes(3);
+
+    private static final ShellScript LOOK = ShellScript.file("show-service", "ask systemd for a unit");
+
+    private static final ShellScript START = ShellScript.file("start-service", "start a unit");
+
+    private static final ShellScript RESTART = new ShellScript("restart a unit", START.text());
+
+    private static final ShellScript CHANGED =
+            ShellScript.file("changed-since-start", "compare the process with its files");
+
+    private final SshHost host;
+
+    SystemdServices(SshHost host) {
+        this.host = host;
+    }
+
+    @Override
+    public ServiceStatus status(String service) throws InterruptedException {
+        Map<String, String> facts = host.run(LOOK.reads(service))
+                .orThrow()
+                .text()
+                .lines()
+                .filter(line -> line.contains("="))
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, second) -> second));
+        return status(facts);
+    }
+
+    private static ServiceStatus status(Map<String, String> facts) {
+        if (facts.containsKey("Age")) {
+            Instant since = Instant.ofEpochSecond(Long.parseLong(facts.get("Now"))
+                    - Long.parseLong(facts.get("Age").strip()));
+            Running process = new Running(Long.parseLong(facts.get("MainPID")), since);
+            return facts.getOrDefault("Stat", "").startsWith("T")
+                    ? ServiceStatus.paused(process)
+                    : ServiceStatus.running(process);
+        }
+        String active = facts.getOrDefault("ActiveState", "inactive");
+        boolean ended =
+                active.equals("failed") || facts.getOrDefault("SubState", "").contains("auto-restart");
+        // systemd has not noticed yet that the process is gone.
+        boolean vanished = !facts.getOrDefault("MainPID", "0").equals("0") && !active.equals("deactivating");
+        boolean queued = facts.getOrDefault("Job", "").matches("[1-9].*");
+        boolean pending = queued || !(active.equals("inactive") || active.equals("failed"));
+        return new ServiceStatus(ended || vanished ? State.DEAD : State.STOPPED, Optional.empty(), pending);
+    }
+
+    @Override
+    public void start(String service) throws InterruptedException {
+        succeeded("start", service, host.run(START.changes("start", service).within(LONGEST_JOB)));
+    }
+
+    @Override
+    public void stop(String service) throws InterruptedException {
+        ShellCommand stop =
+                ShellCommand.changes("systemctl", "stop", "--", service).within(LONGEST_JOB);
+        CommandResult result = host.run(stop);
+        if (!result.errorText().contains("not loaded")) {
+            succeeded("stop", service, result);
+        }
+    }
+
+    @Override
+    public void restart(String service) throws InterruptedException {
+        ShellCommand restart = RESTART.changes("restart", service).within(LONGEST_JOB);
+        succeeded("restart", service, host.run(restart));
+    }
+
+    @Override
+    public void kill(String service) throws InterruptedException {
+        signal("kill", "KILL", service);
+    }
+
+    @Override
+    public void pause(String service) throws InterruptedException {
+        signal("pause", "STOP", service);
+    }
+
+    @Override
+    public void resume(String service) throws InterruptedException {
+        signal("resume", "CONT", service);
+    }
+
+    private void signal(String verb, String signal, String service) throws InterruptedException {
+        succeeded(
+                verb,
+                service,
+                host.run(ShellCommand.changes("systemctl", "kill", "--signal=" + signal, "--", service)));
+    }
+
+    @Override
+    public List<Path> changedSinceStart(String service, Path program, List<Path> files) throws InterruptedException {
+        List<Object> words = new ArrayList<>(List.of(service, program));
+        words.addAll(files);
+        return host.run(CHANGED.reads(words.toArray()))
+                .orThrow()
+                .text()
+                .lines()
+                .map(Path::of)
+                .toList();
+    }
+
+    @Override
+    public List<String> logTail(String service, int lines) throws InterruptedException {
+        return host.run(ShellCommand.reads(
+                        "journalctl", "--no-pager", "--quiet", "-o", "cat", "-n", lines, "-u", service))
+                .orThrow()
+                .text()
+                .lines()
+                .toList();
+    }
+
+    private void succeeded(String verb, String service, CommandResult result) {
+        if (!result.succeeded()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "cannot %s %s on %s: %s"
+                            .formatted(
+                                    verb,
+                                    service,
+                                    host.name(),
+                                    result.errorText().strip()),
+                    "look at its journal: host logs --hosts %s --unit %s".formatted(host.name(), service));
+        }
+    }
+}

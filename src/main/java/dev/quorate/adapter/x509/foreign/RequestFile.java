@@ -1,0 +1,78 @@
+package dev.quorate.adapter.x509.foreign;
+
+import dev.quorate.adapter.x509.AlternativeName;
+import dev.quorate.adapter.x509.KeyType;
+import dev.quorate.adapter.x509.Subject;
+import dev.quorate.adapter.x509.Usages;
+import dev.quorate.base.environment.SmallFile;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A request for a certificate, read from cfssl's JSON or openssl's configuration.
+ *
+ * @param usages empty if the file sets none
+ * @param mistakes what cfssl or openssl would have ignored, each with its location
+ */
+public record RequestFile(
+        Subject subject,
+        List<AlternativeName> names,
+        Optional<KeyType> keyType,
+        Optional<Usages> usages,
+        List<String> mistakes) {
+
+    /** Some Windows editors begin a file with it. */
+    private static final String BYTE_ORDER_MARK = "\ufeff";
+
+    public RequestFile {
+        names = List.copyOf(names);
+        mistakes = List.copyOf(mistakes);
+    }
+
+    /** Reads {@code file} as a cfssl request if it is JSON, otherwise as an openssl configuration. */
+    public static RequestFile read(Path file) {
+        return read(file, Optional.empty());
+    }
+
+    /** @param section the section of an openssl file that has the extensions */
+    public static RequestFile read(Path file, Optional<String> section) {
+        String text = text(file);
+        if (!text.stripLeading().startsWith("{")) {
+            return OpenSslRequest.parse(file, text, section);
+        }
+        if (section.isPresent()) {
+            throw refuse(file, "it is a request of cfssl, which has no sections", "leave --section out");
+        }
+        return CfsslRequest.parse(file, text);
+    }
+
+    static String text(Path file) {
+        try {
+            String text = new String(SmallFile.read(file), StandardCharsets.UTF_8);
+            return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        } catch (IOException e) {
+            throw new OperatorException(
+                    OperatorException.of(ExitCode.IO, "cannot read " + file, "is the path right, and may you read it?")
+                            .failure(),
+                    e);
+        }
+    }
+
+    /** Parses the name {@code text}. Errors name the file. */
+    static AlternativeName name(Path file, String text) {
+        try {
+            return AlternativeName.of(text);
+        } catch (OperatorException e) {
+            throw e.at(file.toString());
+        }
+    }
+
+    static OperatorException refuse(Path file, String why, String hint) {
+        return OperatorException.of(ExitCode.INVALID_INPUT, file + ": " + why, hint);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.quorate.base.concurrent;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Does the same work for several items in parallel, on at most {@code width} threads. If the caller is interrupted, so is all
+ * the work.
+ */
+public final class ParallelWork {
+
+    private static final Duration USUAL_PATIENCE = Duration.ofSeconds(5);
+
+    private final int width;
+    private final Duration patience;
+
+    /** The work for one item. */
+    @FunctionalInterface
+    public interface Work<T, R> {
+        R on(T item) throws InterruptedException;
+    }
+
+    public ParallelWork(int width) {
+        this(width, USUAL_PATIENCE);
+    }
+
+    /** @param patience how long to wait for interrupted work to end */
+    ParallelWork(int width, Duration patience) {
+        this.width = width;
+        this.patience = patience;
+    }
+
+    /** For work that only computes: uses as many threads as there are processors. */
+    public static ParallelWork onAllProcessors() {
+        return new ParallelWork(Runtime.getRuntime().availableProcessors());
+    }
+
+    /**
+     * Returns the results in the order of the items. If the work for an item fails, its exception is thrown after all work has
+     * ended.
+     */
+    public <T, R> List<R> all(List<T> items, Work<T, R> work) throws InterruptedException {
+        if (items.isEmpty()) {
+            return List.of();
+        }
+        ExecutorService threads = Daemons.atMost(Math.min(width, items.size()), "work");
+        try {
+            List<Future<R>> futures = new ArrayList<>();
+            for (T item : items) {
+                futures.add(threads.submit(() -> work.on(item)));
+            }
+            threads.shutdown();
+            return results(futures);
+        } catch (InterruptedException e) {
+            threads.shutdownNow();
+            threads.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS);
+            throw e;
+        }
+    }
+
+    private static <R> List<R> results(List<Future<R>> futures) throws InterruptedException {
+        List<R> results = new ArrayList<>();
+        List<ExecutionException> failures = new ArrayList<>();
+        for (Future<R> future : futures) {
+            try {
+                results.add(future.get());
+            } catch (ExecutionException e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failure(failures.getFirst());
+        }
+        return results;
+    }
+
+    private static RuntimeException failure(ExecutionException thrown) throws InterruptedException {
+        return switch (thrown.getCause()) {
+            case InterruptedException interrupted -> throw interrupted;
+            case RuntimeException failure -> failure;
+            case Error failure -> throw failure;
+            case null, default -> new IllegalStateException(thrown);
+        };
+    }
+}

@@ -1,0 +1,42 @@
+package dev.quorate.base.failure;
+
+/** Why etcd refused a request, for code that reacts to the reason, so that it need not compare message texts. */
+public enum Refusal {
+    /** Another reason, or etcd did not refuse. */
+    NONE,
+    /** Not a refusal: etcd accepts connections but did not answer in time. A retry may succeed. */
+    UNANSWERED,
+    /** Not a refusal: a write got no answer, or timed out in etcd. It may be sent again only if it is safe to repeat. */
+    IN_DOUBT,
+    /** Not a refusal by etcd: the request would change something, and a dry run does not send it. */
+    DRY_RUN,
+    /** Not a refusal by etcd: the operator answered no, or approved another plan. */
+    NOT_CONFIRMED,
+    /** Authentication is enabled, but the client is not logged in. */
+    NOT_LOGGED_IN,
+    WRONG_PASSWORD,
+    /** The user is logged in but does not have this permission. */
+    NOT_PERMITTED,
+    /** There is no such user: the one that the request names, or the one of the client certificate. */
+    UNKNOWN_USER,
+    /** Members cannot be changed yet: not all have been connected for five seconds (etcd's {@code HealthInterval}). */
+    MEMBERS_NOT_CONNECTED,
+    /** Members cannot be changed yet: too few of them have started. */
+    MEMBERS_NOT_STARTED,
+    /**
+     * The cluster has no such member. For a member that is added: it had the same peer URLs until this second, and its ID, which
+     * etcd makes of them and the time, is that of the removed one.
+     */
+    NO_MEMBER,
+    /** The learner cannot be promoted yet, because it is behind the leader. */
+    LEARNER_BEHIND,
+    /** The member cannot be promoted, because it is not a learner. */
+    NO_LEARNER,
+    /** The requested revision has been compacted. */
+    COMPACTED;
+
+    /** Whether a request that names no user was refused because of who the client is, so that only another login helps. */
+    public boolean isAboutLogin() {
+        return this == NOT_LOGGED_IN || this == WRONG_PASSWORD || this == NOT_PERMITTED || this == UNKNOWN_USER;
+    }
+}

@@ -1,0 +1,79 @@
+package dev.quorate.base.files;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+
+/** Creates files and folders that only their owner can read, from the moment they exist. */
+public final class PrivateFiles {
+
+    public static final Set<PosixFilePermission> PERMISSIONS = PosixFilePermissions.fromString("rw-------");
+
+    private static final FileAttribute<?> FOLDER =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
+    private PrivateFiles() {}
+
+    /** Creates a folder and its parents if they are missing. */
+    public static void createFolder(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder, FOLDER);
+        }
+    }
+
+    /** Creates an empty file, and its folder, if the file is missing. */
+    public static void create(Path file) throws IOException {
+        if (Files.exists(file)) {
+            return;
+        }
+        createFolder(folder(file));
+        try {
+            Files.createFile(file, attribute());
+        } catch (FileAlreadyExistsException e) {
+            // Another process created it first, in the same way.
+            return;
+        }
+    }
+
+    /** Creates and opens a file that must not exist yet. */
+    public static FileChannel open(Path file) throws IOException {
+        return FileChannel.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attribute());
+    }
+
+    /** Writes a file that must not exist yet, without flushing it to disk. */
+    public static void write(Path file, byte[] content) throws IOException {
+        try (FileChannel channel = open(file)) {
+            ByteBuffer left = ByteBuffer.wrap(content);
+            while (left.hasRemaining()) {
+                channel.write(left);
+            }
+        }
+    }
+
+    /** Appends to a file, creating it and its folder if needed. Uses a single write, so that several processes can append. */
+    public static void append(Path file, String text) throws IOException {
+        create(file);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
+            channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    static Path folder(Path file) {
+        Path absolute = file.toAbsolutePath();
+        Path parent = absolute.getParent();
+        return parent == null ? absolute : parent;
+    }
+
+    private static FileAttribute<Set<PosixFilePermission>> attribute() {
+        return PosixFilePermissions.asFileAttribute(PERMISSIONS);
+    }
+}

@@ -1,0 +1,165 @@
+package dev.quorate.change.certificate;
+
+import dev.quorate.change.node.AwaitedChanges;
+import dev.quorate.change.node.AwaitedChanges.Awaited;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeFile;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.OutdatedProcess;
+import dev.quorate.change.node.RestartCause;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.certificate.DistributeCertificates;
+import dev.quorate.change.step.certificate.RecordInstallations;
+import dev.quorate.change.step.member.ExpectedVotes;
+import dev.quorate.change.step.member.RestartMember;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.change.step.member.RestartSilentMember;
+import dev.quorate.change.step.member.StartMember;
+import dev.quorate.kernel.plan.Deferred;
+import dev.quorate.kernel.plan.RememberingStep;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterCertificates;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The stages that install certificates on the hosts of a running cluster. etcd reads its own certificates again for each
+ * connection, but the authorities it trusts only when it starts. So members are restarted, one at a time, if these have
+ * changed.
+ */
+public final class CertificateInstallation {
+
+    private final OperationContext cluster;
+    private final PkiStore store;
+    private final Function<NodeLayout, List<NodeFile>> files;
+    private final Map<NodeLayout, RememberingStep> distributions = new LinkedHashMap<>();
+
+    private CertificateInstallation(
+            OperationContext cluster, Function<NodeLayout, List<NodeFile>> files, Supplier<Set<Path>> awaited) {
+        this.cluster = cluster;
+        this.store = cluster.pki();
+        this.files = files;
+        for (NodeLayout layout : cluster.current()) {
+            Step distribution = new DistributeCertificates(layout.host(), files.apply(layout), awaited);
+            distributions.put(layout, new RememberingStep(distribution));
+        }
+    }
+
+    /**
+     * An installation of all certificates and keys of each member.
+     *
+     * @param authority the file with the certificates of the authorities that members must trust
+     * @param awaited the files on this machine that an earlier stage has yet to write
+     */
+    public static CertificateInstallation ofAll(OperationContext cluster, Path authority, Supplier<Set<Path>> awaited) {
+        Path store = cluster.pki().directory();
+        return new CertificateInstallation(cluster, layout -> layout.certificates(store, authority), awaited);
+    }
+
+    /** Like {@link #ofAll}, but of the file {@code authority} only. */
+    public static CertificateInstallation ofAuthority(
+            OperationContext cluster, Path authority, Supplier<Set<Path>> awaited) {
+        Path store = cluster.pki().directory();
+        return new CertificateInstallation(
+                cluster,
+                layout -> layout.certificates(store, authority).stream()
+                        .filter(file -> file.source().equals(authority))
+                        .toList(),
+                awaited);
+    }
+
+    public Stage distribute() {
+        return Stage.parallel(distributions.values(), step -> step);
+    }
+
+    public Stage record() {
+        Map<String, List<NodeFile>> byHost = new LinkedHashMap<>();
+        distributions.keySet().forEach(layout -> byHost.put(layout.host().name(), files.apply(layout)));
+        return Stage.of(new RecordInstallations(cluster.spec().name(), store, byHost));
+    }
+
+    /** Starts members that are down, possibly because their certificates expired. */
+    public Stage start() {
+        return Stage.oneByOne(distributions.keySet(), layout -> new StartMember(layout.node()));
+    }
+
+    public Stage restart(RestartRules rules) {
+        return Stage.oneByOne(distributions.keySet(), layout -> restart(layout, causes(layout), rules));
+    }
+
+    /** Like {@link #restart(RestartRules)}, but a dry run counts no votes: it would wait for each member that is still broken. */
+    public Stage restartAfterRepair() {
+        return Stage.oneByOne(distributions.keySet(), layout -> {
+            List<RestartCause> causes = causes(layout);
+            RestartCause later = () -> causes.getFirst().look() instanceof StepState.Needed needed
+                    ? StepState.waiting(needed.why(), "wait until healthy")
+                    : StepState.done();
+            return restart(layout, List.of(later, causes.getLast()), RestartRules.allowing(true));
+        });
+    }
+
+    /**
+     * Restarts at once the members that do not answer and were started with another CA. Other members are left alone: a firewall
+     * may hide members that serve from this machine.
+     */
+    public Stage restartSilent() {
+        return Stage.parallel(
+                distributions.keySet(),
+                layout -> new RestartSilentMember(
+                        layout.node(), cluster.etcd(List.of(layout)), RestartCause.first(causes(layout))));
+    }
+
+    /** {@code stage}, which a dry run leaves open while files are to be distributed: it would wait for each broken member. */
+    public Stage afterDistribution(Stage stage) {
+        return Stage.parallel(
+                stage.steps(),
+                step -> new Deferred(
+                        step.title(),
+                        step.target(),
+                        DistributeCertificates.TITLE,
+                        List.of(),
+                        () -> Optional.of(step).filter(_ -> isDistributed())));
+    }
+
+    private boolean isDistributed() {
+        return distributions.values().stream().allMatch(step -> step.last() instanceof StepState.Done);
+    }
+
+    private RestartMember restart(NodeLayout layout, List<RestartCause> causes, RestartRules rules) {
+        return new RestartMember(
+                layout.node(),
+                causes,
+                cluster.etcd(),
+                new ExpectedVotes(OperationContext.nodes(List.copyOf(distributions.keySet())), List.of()),
+                rules);
+    }
+
+    /** That its CA will change, which only a dry run finds, and that it has changed. */
+    private List<RestartCause> causes(NodeLayout layout) {
+        Node node = layout.node();
+        Path trusted = new ClusterCertificates(layout.spec()).authority();
+        Awaited change = new Awaited(
+                Objects.requireNonNull(distributions.get(layout)),
+                "the authority it trusts changes",
+                each -> each.isOf(trusted));
+        return List.of(new AwaitedChanges(node, List.of(change)), new OutdatedProcess(node, List.of(trusted)));
+    }
+
+    /** Checks by TLS handshakes that members serve the certificates they were given. */
+    public Stage check() {
+        return Stage.parallel(
+                distributions.keySet(),
+                layout -> new CheckServed(
+                        layout, store.directory(), cluster.tools().patience()));
+    }
+}

@@ -1,0 +1,103 @@
+package dev.quorate.change.certificate;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterCertificates.Pair;
+import dev.quorate.model.spec.ConfigurationSpec.Ports;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks by TLS handshakes that a member serves the certificates it was given, on its client port and its peer port. A port
+ * that this machine cannot reach, for example behind a firewall, is only reported.
+ *
+ * @param store the directory of the certificates on this machine
+ */
+record CheckServed(NodeLayout layout, Path store, Polling patience) implements Step {
+
+    private static final Duration LONGEST = Duration.ofSeconds(3);
+
+    /** A port and the certificate that it should serve. */
+    private record Port(String name, Endpoint endpoint, Certificate expected) {}
+
+    @Override
+    public String title() {
+        return "check served certificates";
+    }
+
+    @Override
+    public String target() {
+        return layout.member().name();
+    }
+
+    @Override
+    public boolean changes() {
+        return false;
+    }
+
+    @Override
+    public StepState inspect() {
+        List<String> silent = new ArrayList<>();
+        for (Port port : ports()) {
+            try {
+                if (!Handshake.chain(port.endpoint(), LONGEST).leaf().equals(port.expected())) {
+                    return StepState.needed(port.endpoint().authority() + " shows another certificate");
+                }
+            } catch (OperatorException e) {
+                silent.add("the " + port.name() + " port was not checked: "
+                        + e.failure().what());
+            }
+        }
+        return StepState.done(silent.isEmpty() ? "its ports show the new certificates" : "", silent);
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        if (!patience.until(() -> inspect() instanceof StepState.Done)) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "it still shows another certificate after %d s"
+                            .formatted(patience.limit().toSeconds()),
+                    "see which files its cert-file and peer-cert-file name; pki list --served shows what it serves");
+        }
+    }
+
+    private List<Port> ports() {
+        ClusterCertificates certificates = new ClusterCertificates(layout.spec());
+        Ports ports = layout.spec().configuration().ports();
+        List<Port> secured = new ArrayList<>();
+        if (layout.spec().tls().clients().needsCertificate()) {
+            secured.add(new Port(
+                    "client", endpoint(ports.client()), stored(certificates, certificates.server(layout.member()))));
+        }
+        if (layout.spec().tls().peers().needsCertificate()) {
+            secured.add(
+                    new Port("peer", endpoint(ports.peer()), stored(certificates, certificates.peer(layout.member()))));
+        }
+        return secured;
+    }
+
+    private Endpoint endpoint(int port) {
+        String address = layout.member().address();
+        return new Endpoint("https://%s:%d".formatted(address.contains(":") ? "[" + address + "]" : address, port));
+    }
+
+    /** The certificate on this machine that is installed at the path of {@code shown}. */
+    private Certificate stored(ClusterCertificates certificates, Pair shown) {
+        return certificates.filesFor(layout.member()).stream()
+                .filter(file -> file.target().equals(shown.certificate()))
+                .map(file -> PemFiles.certificates(store.resolve(file.stored())).getFirst())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no file goes to " + shown.certificate()));
+    }
+}

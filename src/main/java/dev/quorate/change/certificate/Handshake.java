@@ -1,0 +1,133 @@
+package dev.quorate.change.certificate;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts a TLS handshake with a server to see its certificate. No data is sent, and the certificate is not verified. The
+ * handshake fails if the server requires a client certificate, but the server has sent its own certificate by then.
+ */
+public final class Handshake {
+
+    private Handshake() {}
+
+    /** The certificates that the server at {@code endpoint} sends. */
+    public static CertificateChain chain(Endpoint endpoint, Duration patience) {
+        Seen seen = new Seen();
+        IOException failure = shake(endpoint, (int) patience.toMillis(), seen);
+        X509Certificate[] shown = seen.chain.get();
+        if (shown == null) {
+            String reason = failure == null ? "it sent none" : String.valueOf(failure.getMessage());
+            throw new OperatorException(
+                    OperatorException.of(
+                                    ExitCode.BAD_CONNECTION,
+                                    "no certificate from " + endpoint.authority() + ": " + reason,
+                                    "is the member running, and does it serve TLS there?")
+                            .failure(),
+                    failure);
+        }
+        try {
+            List<Certificate> chain = new ArrayList<>();
+            for (X509Certificate each : shown) {
+                chain.add(Certificate.parse(each.getEncoded()));
+            }
+            return new CertificateChain(chain);
+        } catch (CertificateException e) {
+            throw new OperatorException(
+                    OperatorException.of(
+                                    ExitCode.BAD_CONNECTION,
+                                    "the certificate from " + endpoint.authority() + " is damaged",
+                                    "see the file that its cert-file or peer-cert-file names")
+                            .failure(),
+                    e);
+        }
+    }
+
+    private static @Nullable IOException shake(Endpoint endpoint, int milliseconds, Seen seen) {
+        try (Socket plain = new Socket()) {
+            plain.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), milliseconds);
+            plain.setSoTimeout(milliseconds);
+            try (SSLSocket socket = (SSLSocket)
+                    context(seen).getSocketFactory().createSocket(plain, endpoint.host(), endpoint.port(), true)) {
+                socket.startHandshake();
+            }
+            return null;
+        } catch (IOException e) {
+            return e;
+        }
+    }
+
+    private static SSLContext context(Seen seen) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {seen}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK has no TLS", e);
+        }
+    }
+
+    /** Keeps the certificates that the server sends. Accepts all of them, as the connection is closed after the handshake. */
+    private static final class Seen extends X509ExtendedTrustManager {
+
+        private final AtomicReference<X509Certificate @Nullable []> chain = new AtomicReference<>();
+
+        private void keep(X509Certificate[] shown) {
+            chain.set(shown);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType) {
+            keep(chain);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) {
+            keep(chain);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine) {
+            keep(chain);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType) {
+            throw new IllegalStateException("no server here");
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) {
+            throw new IllegalStateException("no server here");
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine) {
+            throw new IllegalStateException("no server here");
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.quorate.change.journal;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.session.health.SizeLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Records when a cluster got its present data: when it was created, adopted or recovered. From then on its revision only
+ * rises. Revisions that were seen earlier say nothing, as a cluster that is built again from the same file has the same ID.
+ *
+ * @param revision that the cluster had at least at {@code time}
+ */
+public record RevisionRecord(Path file, Instant time, long revision) {
+
+    /** Records that the cluster has new data now. */
+    public static void write(ClusterHome home, long revision) {
+        try {
+            AtomicFile.write(home.revision(), revision + "\n");
+        } catch (IOException e) {
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + home.revision()), e);
+        }
+    }
+
+    /** Empty if there is none, or if it is damaged. */
+    public static Optional<RevisionRecord> of(ClusterHome home) {
+        Path file = home.revision();
+        try {
+            return Optional.of(new RevisionRecord(
+                    file,
+                    Files.getLastModifiedTime(file).toInstant(),
+                    Long.parseLong(Files.readString(file).strip())));
+        } catch (IOException | NumberFormatException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The highest revision that is known between this record and {@code end}, and its time. */
+    public RevisionRecord highest(List<SizeLog.Entry> seen, Instant end) {
+        // The times of entries are rounded down to seconds.
+        return seen.stream()
+                .filter(entry -> entry.time().plusSeconds(1).isAfter(time)
+                        && entry.time().plusSeconds(1).isBefore(end))
+                .filter(entry -> entry.revision() > revision)
+                .max(Comparator.comparingLong(SizeLog.Entry::revision))
+                .map(entry -> new RevisionRecord(file, entry.time(), entry.revision()))
+                .orElse(this);
+    }
+}

@@ -1,0 +1,29 @@
+package dev.quorate.change.operation;
+
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.runner.ApiOperationRunner;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.session.health.ClusterState;
+import java.util.List;
+
+/**
+ * A change that is made through etcd's API alone. It needs endpoints, but no access to hosts and no cluster file.
+ * {@link ApiOperationRunner} runs it.
+ */
+public interface ApiOperation {
+
+    /** The command that runs it: {@code space recover}. */
+    String name();
+
+    /**
+     * Returns the stages, in order. Called for each dry run and again for the real run, so it must only build steps.
+     *
+     * @param state of the cluster before the operation
+     */
+    List<Stage> plan(RunningCluster cluster, ClusterState state);
+
+    /** What the operator must confirm. Called only if the dry run found something to do. */
+    Risk risk(PlanReport preview);
+}

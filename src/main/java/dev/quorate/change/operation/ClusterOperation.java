@@ -1,0 +1,91 @@
+package dev.quorate.change.operation;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A change to a cluster. {@link OperationRunner} does the rest: dry run, lock, preview, confirmation, progress. */
+public interface ClusterOperation {
+
+    /**
+     * The command that runs it: {@code cluster restart}. This name is also used for the plan, for the lock, and in the
+     * hint on how to continue.
+     */
+    String name();
+
+    /**
+     * Returns the stages, in order. Called for each dry run, with read-only hosts, and again for the real run. It must
+     * only build steps, and must always build the same ones for the same cluster.
+     */
+    List<Stage> plan(OperationContext cluster);
+
+    /**
+     * What the operator must confirm. Called only if the dry run found something to do.
+     *
+     * @throws OperatorException if the dry run shows that the operation must not run
+     */
+    Risk risk(PlanReport preview);
+
+    /**
+     * Whether to show the operator the plan and ask for confirmation. If not, the operation runs at once and only its
+     * changes are reported.
+     */
+    default boolean asks() {
+        return true;
+    }
+
+    /** Whether the operator has agreed to this operation together with the one before it, so that it needs no hash of its own. */
+    default boolean isAgreed() {
+        return false;
+    }
+
+    /** What decides the result although the plan does not show it, without secrets. It is part of the {@link PlanHash}. */
+    default String inputs() {
+        return "";
+    }
+
+    /** The members whose hosts the operation connects to. */
+    default List<NodeSpec> hosts(ClusterSpec cluster) {
+        return cluster.members();
+    }
+
+    /**
+     * Whether the operation needs the host of {@code member}. If a needed host is unreachable or unsuitable, nothing is
+     * changed; any other such host is left out.
+     */
+    default boolean needs(NodeSpec member, KnownCluster cluster) {
+        return true;
+    }
+
+    /**
+     * An additional check that a host must pass before it becomes part of the plan.
+     *
+     * @param unreachable the names of the hosts that did not answer
+     */
+    default Optional<Step> check(NodeLayout member, Set<String> unreachable) {
+        return Optional.empty();
+    }
+
+    /** Returns {@code failure}, with advice that applies to this operation. */
+    default OperatorException explained(OperatorException failure) {
+        return failure;
+    }
+
+    /** Called when the operator has agreed, before the first change. */
+    default void begin(KnownCluster cluster) {}
+
+    /** Called when the plan is complete; {@code report} shows which hosts were left out. */
+    default void done(Invocation line, KnownCluster cluster, PlanReport report) throws Exception {}
+}

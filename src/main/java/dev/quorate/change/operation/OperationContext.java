@@ -1,0 +1,276 @@
+package dev.quorate.change.operation;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.adoption.CheckAuthority;
+import dev.quorate.change.home.AppliedFile;
+import dev.quorate.change.home.ClientSettings;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.JoinedMembers;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.home.SavedConnection;
+import dev.quorate.change.node.MemberMove;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeDirectory;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.change.step.member.AwaitHealthy;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberSettings.State;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.TlsMode;
+import dev.quorate.model.spec.file.ClusterText;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * What an operation makes its steps from: the members on their hosts, the cluster's etcd client, and the tools of this
+ * machine. In a dry run, none of them can change anything.
+ *
+ * @param all members of the cluster file, whether their hosts can be worked on or not
+ * @param reached members whose hosts can be worked on
+ * @param hosts returns the host of a member, which is connected when it is first used; also for members that are not in
+ *     the cluster file
+ * @param timestamp for the names of files that are moved aside; the same in the dry run and in the real run
+ */
+public record OperationContext(
+        KnownCluster cluster,
+        List<NodeLayout> all,
+        List<NodeLayout> reached,
+        Function<NodeSpec, Host> hosts,
+        OperationTools tools,
+        SavedConnection saved,
+        String timestamp) {
+
+    static final String REMEMBER_MEMBERS = "record joined members";
+
+    public OperationContext {
+        all = List.copyOf(all);
+        reached = List.copyOf(reached);
+    }
+
+    /** The same cluster with {@code member} as a joining member, and with its host as the only one to work on. */
+    public OperationContext joining(NodeLayout member) {
+        List<NodeLayout> members = all.stream()
+                .map(each -> each.member().name().equals(member.member().name()) ? member : each)
+                .toList();
+        return new OperationContext(cluster, members, List.of(member), hosts, tools, saved, timestamp);
+    }
+
+    /** The same cluster with {@code members} as the only ones to work on. */
+    public OperationContext only(List<NodeLayout> members) {
+        return new OperationContext(cluster, all, members, hosts, tools, saved, timestamp);
+    }
+
+    /** The same hosts, with {@code change} made to the cluster file. */
+    public OperationContext with(UnaryOperator<ClusterText> change) {
+        KnownCluster changed = cluster.with(change);
+        List<NodeLayout> members = changed.layouts(hosts);
+        List<NodeSpec> fit = reached.stream().map(NodeLayout::member).toList();
+        return new OperationContext(
+                changed,
+                members,
+                members.stream().filter(layout -> fit.contains(layout.member())).toList(),
+                hosts,
+                tools,
+                saved,
+                timestamp);
+    }
+
+    /** The same cluster after all members have moved to the places of the cluster file. */
+    public OperationContext moved() {
+        return new OperationContext(cluster, moved(all), moved(reached), hosts, tools, saved, timestamp);
+    }
+
+    private static List<NodeLayout> moved(List<NodeLayout> members) {
+        return members.stream().map(member -> member.after(Optional.empty())).toList();
+    }
+
+    public ClusterSpec spec() {
+        return cluster.spec();
+    }
+
+    public ClusterHome home() {
+        return cluster.home();
+    }
+
+    /** The cluster's certificates and keys on this machine. */
+    public PkiStore pki() {
+        return cluster.pki(tools.clock());
+    }
+
+    /** The members of {@link #reached} that are already in the cluster or that start a new one. */
+    public List<NodeLayout> current() {
+        return current(reached());
+    }
+
+    /** The members of {@link #reached} that are to join the running cluster. */
+    public List<NodeLayout> joining() {
+        return reached().stream().filter(NodeLayout::joins).toList();
+    }
+
+    /** The members that are already in the cluster, reachable or not, except the one called {@code name}. */
+    public List<NodeLayout> currentBut(String name) {
+        return current(all()).stream()
+                .filter(member -> !member.member().name().equals(name))
+                .toList();
+    }
+
+    public static List<NodeLayout> current(List<NodeLayout> members) {
+        return members.stream().filter(member -> !member.joins()).toList();
+    }
+
+    public static List<Node> nodes(List<NodeLayout> members) {
+        return members.stream().map(NodeLayout::node).toList();
+    }
+
+    /** The layout of {@code member} with a host or a state that differs from the cluster file. */
+    public NodeLayout layout(NodeSpec member, State state) {
+        return new NodeLayout(spec(), member, hosts.apply(member), state, false);
+    }
+
+    /** The running cluster through its etcd API, for steps that change members, move the leader or check the quorum. */
+    public RunningCluster etcd() {
+        return etcd(current(all()));
+    }
+
+    /**
+     * Like {@link #etcd}, but uses only the endpoints of {@code members}: those of the cluster file, and those at which they
+     * serve until the hosts match it.
+     */
+    public RunningCluster etcd(List<NodeLayout> members) {
+        EtcdSettings settings = settings(members);
+        Set<Endpoint> endpoints = new LinkedHashSet<>(settings.endpoints());
+        members.stream()
+                .flatMap(member -> member.move().stream())
+                .flatMap(move -> move.formerClientUrls().stream())
+                .map(Endpoint::new)
+                .forEach(endpoints::add);
+        return new RunningCluster(
+                spec().name(), tools.clients(), settings.withEndpoints(List.copyOf(endpoints)), tools.patience());
+    }
+
+    /** How a client on this machine connects to {@code members}. */
+    public EtcdSettings settings(List<NodeLayout> members) {
+        List<NodeSpec> served = members.stream().map(NodeLayout::member).toList();
+        ClusterSpec serving = served.isEmpty() ? spec() : spec().withMembers(served);
+        EtcdSettings known = ClientSettings.of(serving, home(), pki(), saved);
+        // The saved connection to an adopted cluster has the endpoints of the other members too.
+        EtcdSettings settings = known.withEndpoints(known.endpoints().stream()
+                .filter(endpoint -> serving.hasHost(endpoint.host()) || !spec().hasHost(endpoint.host()))
+                .toList());
+        return saved.login(spec().name()).map(settings::withCredentials).orElse(settings);
+    }
+
+    /**
+     * Whether the hosts keep the certificates they have. This is so if they need none, and in an adopted cluster for which no certificate was issued
+     * here, unless a member that is new, renamed or has a new address needs one and there is a CA to sign it.
+     */
+    public boolean keepsCertificates() {
+        if (!spec().tls().needsCertificates()) {
+            return true;
+        }
+        if (!home().isAdopted()
+                || AppliedFile.isWithoutCertificates(home())
+                || !pki().certificates().isEmpty()) {
+            return false;
+        }
+        boolean needed = all.stream()
+                .anyMatch(member -> member.joins()
+                        || member.move().filter(MemberMove::changesNames).isPresent());
+        boolean signer = pki().hasAuthority()
+                || spec().certificates().authority().source().isPresent();
+        return !(needed && signer);
+    }
+
+    /** Checks that the members trust the CA of this machine. Left out until there are both. */
+    public Stage checkAuthority() {
+        boolean imported = spec().certificates().authority().source().isPresent() && !keepsCertificates();
+        return Stage.of(new CheckAuthority(
+                        spec().name(),
+                        current(),
+                        pki(),
+                        tools.clock(),
+                        current().size() / 2))
+                .onlyIf(!cluster.isNew() && spec().tls().needsAuthority() && (pki().hasAuthority() || imported));
+    }
+
+    /** @throws OperatorException if this machine has no certificate that members accept, and no plan will issue one */
+    public void requireClientCertificate() {
+        if (spec().tls().clients() == TlsMode.MUTUAL
+                && keepsCertificates()
+                && settings(all).tls().certificate().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "this machine has no client certificate for %s, so it could not verify the result"
+                            .formatted(spec().name()),
+                    "run your 'cluster adopt' again with --force, and with --copy-certificate or with --cacert, --cert and --key");
+        }
+    }
+
+    /** Waits until the current members are healthy. */
+    public AwaitHealthy awaitHealthy() {
+        return awaitHealthy(current());
+    }
+
+    public AwaitHealthy awaitHealthy(List<NodeLayout> members) {
+        return new AwaitHealthy(spec().name(), nodes(members), tools.clients(), settings(members), tools.patience());
+    }
+
+    /**
+     * Writes the cluster file as it was given to this operation, with any changes made by {@link KnownCluster#with}.
+     */
+    public Stage updateFile() {
+        return updateFile(UnaryOperator.identity());
+    }
+
+    /**
+     * Writes the cluster file with {@code change}, for a change that is true only from this stage on, such as the
+     * removal of a member.
+     */
+    public Stage updateFile(UnaryOperator<ClusterText> change) {
+        String text = change.apply(new ClusterText(cluster.document().text())).text();
+        Set<Path> files = new LinkedHashSet<>();
+        if (AppliedFile.isCurrent(cluster)) {
+            files.add(home().applied()); // first: it is compared with the others
+        }
+        files.addAll(List.of(cluster.document().file(), home().file()));
+        return Stage.oneByOne(files, file -> new UpdateClusterFile(tools.here(), file, text));
+    }
+
+    /**
+     * Records {@code members} as the ones that have joined the cluster; all others are still to join. Belongs after
+     * every stage that adds or removes a member.
+     */
+    public KeepRecord remember(Collection<String> members) {
+        List<String> inOrder = spec().members().stream()
+                .map(NodeSpec::name)
+                .filter(members::contains)
+                .toList();
+        return new KeepRecord(tools.here(), REMEMBER_MEMBERS, home().joined(), JoinedMembers.text(inOrder));
+    }
+
+    /** The directories to prepare. The members of an adopted cluster keep the owners and modes of theirs, and get only those that their files lack. */
+    public List<NodeDirectory> directories(NodeLayout layout) {
+        if (layout.joins() || !home().isAdopted()) {
+            return layout.directories();
+        }
+        return layout.directories().stream()
+                .map(NodeDirectory::path)
+                .filter(path -> !path.equals(layout.node().dataDirectory()))
+                .map(NodeDirectory::shared)
+                .toList();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.quorate.change.operation;
+
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ReadOnlyHost;
+import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.base.time.WorkingClock;
+import dev.quorate.change.binary.EtcdBinaries;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/**
+ * What operations use on this machine.
+ *
+ * @param here the operator's machine
+ * @param binaries finds or downloads etcd
+ * @param working measures how long operations take, without the time spent waiting for the operator
+ */
+public record OperationTools(
+        Host here, EtcdBinaries binaries, EtcdClientFactory clients, WorkingClock working, Sleeper pause) {
+
+    private static final Duration TO_BECOME_HEALTHY = Duration.ofSeconds(60);
+
+    /** How long a new member may take to catch up: it first receives a copy of all data. */
+    public static final Duration TO_CATCH_UP = Duration.ofMinutes(10);
+
+    private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+    private static final DateTimeFormatter TIMESTAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** The same tools with other clients. */
+    public OperationTools with(EtcdClientFactory others) {
+        return new OperationTools(here, binaries, others, working, pause);
+    }
+
+    /** The same tools, with read-only access to the operator's machine. */
+    public OperationTools reading() {
+        return new OperationTools(new ReadOnlyHost(here), binaries, clients, working, pause);
+    }
+
+    /** The time of day. */
+    public Clock clock() {
+        return working.real();
+    }
+
+    /** The time of day, in the form used in the names of files that are moved aside. */
+    public String timestamp() {
+        return TIMESTAMP.format(clock().instant());
+    }
+
+    public Polling patience() {
+        return patience(TO_BECOME_HEALTHY);
+    }
+
+    public Polling patience(Duration limit) {
+        return new Polling(pause, limit, LOOK_EVERY);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.quorate.change.operation;
+
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.change.node.TextDifference;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/** Writes the changed cluster file on this machine. The previous file is kept next to it, as {@code .before}. */
+record UpdateClusterFile(Host here, Path file, String text) implements Step {
+
+    @Override
+    public String title() {
+        return "update cluster file";
+    }
+
+    @Override
+    public String target() {
+        return here.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        String present = present();
+        return present.equals(text)
+                ? StepState.done()
+                : StepState.needed(file + " is different", TextDifference.of(present, text));
+    }
+
+    private String present() throws InterruptedException {
+        return here.files().stat(file).isEmpty() ? "" : new String(here.files().read(file), StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        if (here.files().stat(file).isPresent()) {
+            Path before = file.resolveSibling(file.getFileName() + ".before");
+            here.files().write(before, here.files().read(file), FileAccess.PRIVATE);
+        }
+        here.files().write(file, text.getBytes(StandardCharsets.UTF_8), FileAccess.PRIVATE);
+    }
+}

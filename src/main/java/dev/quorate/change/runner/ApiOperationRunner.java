@@ -1,0 +1,122 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.KeptClients;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.ClusterLock;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.ApiOperation;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.view.OwnNames;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.plan.Plan;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanProgress;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.Connections;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Session;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.audit.Auditor;
+import dev.quorate.session.health.ClusterState;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Runs changes that need only the endpoints of the session's cluster. Dry run, confirmation and progress work as in
+ * {@link OperationRunner}.
+ */
+public final class ApiOperationRunner {
+
+    private static final int MEMBERS_AT_ONCE = 16;
+
+    private final Sessions sessions;
+    private final Connections connections;
+    private final QuorateHome home;
+    private final OperationTools tools;
+    private final Auditor auditor;
+
+    public ApiOperationRunner(
+            Sessions sessions, Connections connections, QuorateHome home, OperationTools tools, Auditor auditor) {
+        this.sessions = sessions;
+        this.connections = connections;
+        this.home = home;
+        this.tools = tools;
+        this.auditor = auditor;
+    }
+
+    /**
+     * Runs {@code operation}. {@code --dry-run} only shows the plan, {@code --yes} runs it without asking.
+     *
+     * @return what was done or, in a dry run, would be done
+     * @throws dev.quorate.base.failure.OperatorException if something is in the way, a step fails, or the operator does not
+     *     agree
+     */
+    public PlanReport run(Invocation line, ApiOperation operation) throws Exception {
+        Agreement.requireApprovable(line.command());
+        EtcdSettings settings = connections.settings();
+        try (KeptClients clients = new KeptClients(tools.clients())) {
+            Session session = sessions.current();
+            RunningCluster cluster = new RunningCluster(session.shownName(), clients, settings, tools.patience());
+            ClusterState state = cluster.look();
+            Supplier<Plan> plan = () ->
+                    new Plan(operation.name(), "run '" + operation.name() + "' again", operation.plan(cluster, state));
+            Agreement agreement =
+                    new Agreement(line, OwnNames.NONE, Long.toHexString(state.clusterId()), operation::risk, _ -> true);
+            if (line.dryRun()) {
+                PlanReport report = preview(plan.get());
+                line.print(agreement.view(report));
+                report.requireClearAsShown();
+                return report;
+            }
+            return ClusterLock.during(
+                    home(session.cluster(), state),
+                    operation.name(),
+                    tools.clock(),
+                    () -> runAlone(line, agreement, plan));
+        }
+    }
+
+    /**
+     * The directory with the lock. A cluster with a name uses the same one as {@link OperationRunner}, so that only one
+     * operation changes it at a time.
+     */
+    private ClusterHome home(Optional<String> name, ClusterState state) {
+        return new ClusterHome(name.map(home::cluster).orElseGet(() -> home.seen(state.clusterId())));
+    }
+
+    private PlanReport runAlone(Invocation line, Agreement agreement, Supplier<Plan> plan) {
+        if (agreement.isNeeded()) {
+            PlanReport agreed = agreement.on(() -> preview(plan.get()));
+            if (agreed.settled()) {
+                tellWhy(line, agreed);
+                return agreed;
+            }
+        }
+        try (PlanProgress progress = new PlanProgress(line::note, tools.working())) {
+            return runner().run(
+                            plan.get(),
+                            auditor.plan(sessions.current().shownName()).and(progress));
+        }
+    }
+
+    private static void tellWhy(Invocation line, PlanReport settled) {
+        for (StepOutcome outcome : settled.outcomes()) {
+            if (outcome.before() instanceof StepState.Done done) {
+                line.note(outcome.step().target() + ": " + done.found());
+            }
+        }
+        line.note(settled.plan().name() + ": nothing to do");
+    }
+
+    private PlanReport preview(Plan plan) {
+        return runner().preview(plan, PlanListener.NONE);
+    }
+
+    private PlanRunner runner() {
+        return new PlanRunner(tools.clock(), MEMBERS_AT_ONCE);
+    }
+}

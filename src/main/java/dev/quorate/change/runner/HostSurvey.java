@@ -1,0 +1,156 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.step.host.ReachHost;
+import dev.quorate.kernel.plan.Obstacles;
+import dev.quorate.kernel.plan.Plan;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.NodeSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Finds the hosts of a cluster that can be worked on. The plan is made for those; obstacles on the others are reported
+ * first.
+ *
+ * @param members whose hosts are inspected, in the order of the cluster file
+ */
+record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome> outcomes) {
+
+    HostSurvey {
+        members = List.copyOf(members);
+        stages = List.copyOf(stages);
+        outcomes = List.copyOf(outcomes);
+    }
+
+    /**
+     * Inspects the hosts of {@code operation}: whether they run commands, and whether they pass the operation's own
+     * check.
+     */
+    static HostSurvey of(
+            PlanRunner runner,
+            KnownCluster cluster,
+            ClusterOperation operation,
+            List<NodeLayout> all,
+            PlanListener listener) {
+        List<NodeSpec> about = operation.hosts(cluster.spec());
+        List<NodeLayout> members =
+                all.stream().filter(layout -> about.contains(layout.member())).toList();
+        HostSurvey reached = new HostSurvey(members, List.of(), List.of())
+                .with(runner, listener, layout -> Optional.of(new ReachHost(layout.host())), "connect to hosts");
+        Set<String> unreachable = reached.obstacles().targets();
+        return reached.with(runner, listener, layout -> operation.check(layout, unreachable), "check hosts");
+    }
+
+    /** Adds the results of {@code check} for each host that has passed so far. */
+    private HostSurvey with(
+            PlanRunner runner, PlanListener listener, Function<NodeLayout, Optional<Step>> check, String title) {
+        List<Step> checks =
+                fit().stream().flatMap(layout -> check.apply(layout).stream()).toList();
+        if (checks.isEmpty()) {
+            return this;
+        }
+        Stage stage = new Stage(title, Stage.Order.PARALLEL, checks);
+        PlanReport found = runner.preview(new Plan(title, "", List.of(stage)), new Telling(listener));
+        List<Stage> allStages = new ArrayList<>(stages);
+        allStages.add(stage);
+        List<StepOutcome> allOutcomes = new ArrayList<>(outcomes);
+        allOutcomes.addAll(found.outcomes());
+        return new HostSurvey(members, allStages, allOutcomes);
+    }
+
+    /** The reasons why hosts cannot be worked on. */
+    Obstacles obstacles() {
+        return new Obstacles(outcomes);
+    }
+
+    /** The members whose hosts can be worked on. */
+    List<NodeLayout> fit() {
+        Set<String> out = obstacles().targets();
+        return members.stream()
+                .filter(layout -> !out.contains(layout.host().name()))
+                .toList();
+    }
+
+    /** Whether there are hosts, but none can be worked on. */
+    boolean allOut() {
+        return !members.isEmpty() && fit().isEmpty();
+    }
+
+    /** @throws OperatorException if a host that is {@code needed} cannot be worked on, or if none can */
+    HostSurvey require(Predicate<NodeSpec> needed) {
+        Set<String> out = obstacles().targets();
+        boolean missing = members.stream()
+                .map(NodeLayout::member)
+                .anyMatch(member -> out.contains(member.name()) && needed.test(member));
+        if (missing || allOut()) {
+            obstacles().failure().ifPresent(failure -> {
+                throw failure;
+            });
+        }
+        return this;
+    }
+
+    /** Puts the results for the hosts in front of {@code report}. */
+    PlanReport before(PlanReport report) {
+        List<Stage> planned = new ArrayList<>(stages);
+        planned.addAll(report.plan().stages());
+        List<StepOutcome> found = new ArrayList<>(outcomes);
+        found.addAll(report.outcomes());
+        Plan plan = report.plan();
+        return new PlanReport(new Plan(plan.name(), plan.goOn(), planned), found);
+    }
+
+    /**
+     * Runs a plan and puts the results for the hosts in front of its report. If the plan fails, obstacles on hosts are
+     * reported first, as they may be the cause.
+     */
+    PlanReport before(Supplier<PlanReport> run) {
+        try {
+            return before(run.get());
+        } catch (OperatorException e) {
+            throw e.failure().exitCode() == ExitCode.INTERRUPTED
+                    ? e
+                    : obstacles().with(e);
+        }
+    }
+
+    /** Passes on the result for each host and the warnings, but no other events of the inspection. */
+    private record Telling(PlanListener listener) implements PlanListener {
+        @Override
+        public void stepFinished(StepOutcome outcome) {
+            if (outcome.failure().isPresent()) {
+                listener.targetLeftOut(outcome);
+            } else {
+                listener.stepFinished(outcome);
+            }
+        }
+
+        @Override
+        public void stageFinished(Stage stage, List<StepOutcome> outcomes, Duration took) {
+            List<StepOutcome> warned = outcomes.stream()
+                    .filter(outcome -> outcome.before() instanceof StepState.Done done
+                            && !done.warnings().isEmpty())
+                    .toList();
+            if (!warned.isEmpty()) {
+                listener.stageFinished(stage, warned, Duration.ZERO);
+            }
+        }
+    }
+}

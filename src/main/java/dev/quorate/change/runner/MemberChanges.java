@@ -1,0 +1,56 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.ClusterContexts;
+import dev.quorate.session.passphrase.Passphrases;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.util.function.Supplier;
+
+/** What the commands that replace, move, add and remove members have in common. */
+public record MemberChanges(
+        ClusterChoice choice,
+        Supplier<OperationRunner> operations,
+        Supplier<Passphrases> passphrases,
+        Supplier<ClusterContexts> contexts,
+        SnapshotTaker snapshots) {
+
+    public static final Argument<String> MEMBER = Argument.required(
+            "member",
+            ValueTypes.TEXT.named("member").completing(CompletionKind.HOST),
+            "the member, as the cluster file names it");
+    public static final Flag<Boolean> PARK =
+            Flag.bool("park", "moves aside existing data of a different etcd in a member's data directory");
+
+    /** Declares what all these commands have. */
+    public CommandSpec.Builder command(String words, String summary, Effect effect) {
+        return CommandSpec.named(words, summary)
+                .group("Cluster")
+                .longRunning()
+                .effect(effect)
+                .changes(choice::target)
+                .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
+    }
+
+    public PlanOptions options(Invocation line) {
+        return new PlanOptions(line.get(PARK), false, passphrases.get().once(line));
+    }
+
+    /** Lets the saved connection follow members that have new addresses. */
+    public void updateConnection(Invocation line, KnownCluster changed) {
+        if (line.dryRun()) {
+            return;
+        }
+        contexts.get().update(changed.spec().name(), operations.get().connection(changed));
+    }
+}

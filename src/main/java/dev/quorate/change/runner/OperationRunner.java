@@ -1,0 +1,250 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.KeptClients;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ReadOnlyHost;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClientSettings;
+import dev.quorate.change.home.ClusterLock;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.home.SavedConnection;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.change.hosts.ClusterHosts.Hosts;
+import dev.quorate.change.journal.ChangeRecords;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.change.view.PlanView;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.Plan;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanLog;
+import dev.quorate.kernel.plan.PlanProgress;
+import dev.quorate.kernel.plan.PlanQuestions;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.StepGate;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.audit.Auditor;
+import dev.quorate.session.audit.PlanAudit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Runs every change to a cluster in the same way: a dry run, which the operator confirms, then the change itself, with
+ * progress. Only one console at a time can change a cluster.
+ */
+public final class OperationRunner {
+
+    private static final int HOSTS_AT_ONCE = 16;
+
+    /** Receives the progress and the questions of a running plan. */
+    private record Dialogue(
+            PlanListener listener, PlanQuestions questions, Function<OperationContext, StepGate> gate) {}
+
+    private final ClusterHosts hosts;
+    private final OperationTools tools;
+    private final Auditor auditor;
+    private final SavedConnection saved;
+
+    public OperationRunner(ClusterHosts hosts, OperationTools tools, Auditor auditor, SavedConnection saved) {
+        this.hosts = hosts;
+        this.tools = tools;
+        this.auditor = auditor;
+        this.saved = saved;
+    }
+
+    /**
+     * Runs {@code operation}. {@code --dry-run} only shows the plan, {@code --yes} runs it without asking.
+     *
+     * @throws OperatorException if a step fails or the operator does not agree; also if hosts were left out, after
+     *     everything else is done
+     */
+    public void run(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
+        run(line, cluster, operation, _ -> StepGate.OPEN);
+    }
+
+    /** Returns what was done or, in a dry run, would be done. */
+    PlanReport run(
+            Invocation line,
+            KnownCluster cluster,
+            ClusterOperation operation,
+            Function<OperationContext, StepGate> gate)
+            throws Exception {
+        try {
+            return runOrShow(line, cluster, operation, gate);
+        } catch (OperatorException e) {
+            throw operation.explained(e);
+        }
+    }
+
+    private PlanReport runOrShow(
+            Invocation line,
+            KnownCluster cluster,
+            ClusterOperation operation,
+            Function<OperationContext, StepGate> gate)
+            throws Exception {
+        if (operation.asks()) {
+            Agreement.requireApprovable(line.command());
+        }
+        String timestamp = tools.timestamp();
+        if (line.dryRun()) {
+            PlanReport found = preview(cluster, operation, timestamp);
+            line.print(
+                    line.command().flags().contains(PlanHash.APPROVE)
+                            ? Agreement.of(line, cluster, operation).view(found)
+                            : PlanView.of(found, cluster.spec(), false));
+            found.requireClearAsShown();
+            return found;
+        }
+        PlanReport report = ClusterLock.during(
+                cluster.home(),
+                operation.name(),
+                tools.clock(),
+                () -> runAlone(line, cluster, operation, timestamp, gate));
+        operation.done(line, cluster, report);
+        report.requireClear();
+        return report;
+    }
+
+    private PlanReport runAlone(
+            Invocation line,
+            KnownCluster cluster,
+            ClusterOperation operation,
+            String timestamp,
+            Function<OperationContext, StepGate> gate) {
+        if (operation.isAgreed() || (!operation.asks() && !line.given(PlanHash.APPROVE))) {
+            operation.begin(cluster);
+            return change(
+                    cluster, operation, timestamp, new Dialogue(new PlanLog(line::note), PlanQuestions.NONE, gate));
+        }
+        try (PlanProgress progress = new PlanProgress(line::note, tools.working())) {
+            Agreement agreement = Agreement.of(line, cluster, operation);
+            if (agreement.isNeeded()) {
+                PlanReport agreed = agreement.on(() -> preview(cluster, operation, timestamp));
+                if (agreed.settled()) {
+                    operation.begin(cluster);
+                    progress.nothingToDo(agreed);
+                    return agreed;
+                }
+            }
+            operation.begin(cluster);
+            return change(cluster, operation, timestamp, new Dialogue(progress, question -> ask(line, question), gate));
+        }
+    }
+
+    /**
+     * Prints the plan of {@code operation} and its hash, for a command that only shows plans.
+     *
+     * @param whole whether to show new files in full, and each host separately
+     * @throws OperatorException if a host could not be inspected or a step is refused
+     */
+    public void show(Invocation line, KnownCluster cluster, ClusterOperation operation, boolean whole) {
+        PlanReport found = preview(cluster, operation);
+        Optional<PlanHash> hash = Agreement.of(line, cluster, operation).hash(found);
+        line.print(PlanView.of(found, cluster.spec(), whole).with(hash));
+        hash.ifPresent(_ -> line.note("--approve is a flag of '" + operation.name() + "'"));
+        found.requireClearAsShown();
+    }
+
+    private static void ask(Invocation line, String question) {
+        if (line.given(PlanHash.APPROVE)) {
+            line.note(question + ": continuing because of --approve");
+            return;
+        }
+        if (line.assumeYes()) {
+            line.note(question + ": continuing because of --yes");
+        }
+        new Confirmation(line).of(new Risk.Disruption(question), "not confirmed");
+    }
+
+    /** Returns what {@code operation} would do. Changes nothing. */
+    public PlanReport preview(KnownCluster cluster, ClusterOperation operation) {
+        return preview(cluster, operation, tools.timestamp());
+    }
+
+    private PlanReport preview(KnownCluster cluster, ClusterOperation operation, String timestamp) {
+        try (Hosts open = hosts.open(cluster.spec());
+                KeptClients clients = KeptClients.forDryRun(tools.clients())) {
+            Function<NodeSpec, Host> readOnly = member -> new ReadOnlyHost(open.of(member));
+            List<NodeLayout> members = cluster.layouts(readOnly);
+            PlanRunner runner = new PlanRunner(tools.clock(), HOSTS_AT_ONCE);
+            HostSurvey survey = HostSurvey.of(runner, cluster, operation, members, PlanListener.NONE);
+            if (survey.allOut()) {
+                return survey.before(PlanReport.NOTHING);
+            }
+            OperationContext context = new OperationContext(
+                    cluster,
+                    members,
+                    survey.fit(),
+                    readOnly,
+                    with(clients, cluster).reading(),
+                    saved,
+                    timestamp);
+            return survey.before(runner.preview(plan(operation, context), PlanListener.NONE));
+        }
+    }
+
+    /**
+     * Runs {@code operation} without asking. Hosts that cannot be worked on are left out if the operation does not need
+     * them; the report lists them.
+     */
+    public PlanReport change(KnownCluster cluster, ClusterOperation operation, PlanListener listener) {
+        return change(
+                cluster, operation, tools.timestamp(), new Dialogue(listener, PlanQuestions.NONE, _ -> StepGate.OPEN));
+    }
+
+    private PlanReport change(KnownCluster cluster, ClusterOperation operation, String timestamp, Dialogue operator) {
+        try (Hosts open = hosts.open(cluster.spec());
+                KeptClients clients = new KeptClients(tools.clients())) {
+            PlanAudit audit = auditor.plan(cluster.spec().name());
+            Function<NodeSpec, Host> audited = member -> audit.audited(open.of(member));
+            List<NodeLayout> members = cluster.layouts(audited);
+            PlanRunner runner = new PlanRunner(tools.clock(), HOSTS_AT_ONCE);
+            HostSurvey survey = HostSurvey.of(runner, cluster, operation, members, operator.listener())
+                    .require(member -> operation.needs(member, cluster));
+            OperationContext context = new OperationContext(
+                    cluster, members, survey.fit(), audited, with(clients, cluster), saved, timestamp);
+            return survey.before(() -> runner.run(
+                    plan(operation, context),
+                    audit.and(operator.listener()),
+                    operator.questions(),
+                    operator.gate().apply(context)));
+        }
+    }
+
+    /** Works on the records of a rolling change. Takes no lock: the console that runs the change may hold it. */
+    public <T> T withRecords(KnownCluster cluster, ParallelWork.Work<ChangeRecords, T> work)
+            throws InterruptedException {
+        try (Hosts open = hosts.open(cluster.spec())) {
+            PlanAudit audit = auditor.plan(cluster.spec().name());
+            List<NodeLayout> members = cluster.layouts(member -> audit.audited(open.of(member)));
+            return work.on(new ChangeRecords(OperationContext.nodes(members), tools.here(), cluster.home()));
+        }
+    }
+
+    private OperationTools with(EtcdClientFactory clients, KnownCluster cluster) {
+        return tools.with(ReachedMembers.of(cluster.spec(), clients));
+    }
+
+    private static Plan plan(ClusterOperation operation, OperationContext context) {
+        return new Plan(operation.name(), "run '" + operation.name() + "' again", operation.plan(context));
+    }
+
+    /** How a client on this machine connects to the cluster. */
+    public EtcdSettings connection(KnownCluster cluster) {
+        EtcdSettings settings = ClientSettings.of(cluster.spec(), cluster.home(), cluster.pki(tools.clock()), saved);
+        return ReachedMembers.of(cluster.spec(), tools.clients())
+                .reachable(saved.login(cluster.spec().name())
+                        .map(settings::withCredentials)
+                        .orElse(settings));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClientSettings;
+import dev.quorate.model.spec.ClusterSpec;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Clients that connect to a member by its address if its public name cannot be reached from here, for example from
+ * within the cluster's network. Once an endpoint has worked, it is used from then on.
+ *
+ * @param others the endpoints with the members' addresses, by their public endpoints
+ */
+record ReachedMembers(EtcdClientFactory clients, Map<Endpoint, Endpoint> others, Map<Endpoint, Endpoint> reached)
+        implements EtcdClientFactory {
+
+    private static final Duration LONGEST = Duration.ofSeconds(1);
+
+    /** The result of trying to connect to a port. */
+    private enum Answer {
+        OPEN,
+        /** The host is there, but nothing listens on the port yet. */
+        REFUSED,
+        NONE
+    }
+
+    static ReachedMembers of(ClusterSpec spec, EtcdClientFactory clients) {
+        return new ReachedMembers(clients, ClientSettings.alternatives(spec), new ConcurrentHashMap<>());
+    }
+
+    @Override
+    public EtcdClient connect(EtcdSettings settings) {
+        return clients.connect(reachable(settings));
+    }
+
+    EtcdSettings reachable(EtcdSettings settings) {
+        if (others.isEmpty()) {
+            return settings;
+        }
+        List<Endpoint> endpoints = settings.endpoints().stream()
+                .map(endpoint -> reachable(endpoint, settings))
+                .distinct()
+                .toList();
+        return settings.withEndpoints(endpoints);
+    }
+
+    private Endpoint reachable(Endpoint endpoint, EtcdSettings settings) {
+        Endpoint other = others.get(endpoint);
+        if (other == null || other.equals(endpoint)) {
+            return endpoint;
+        }
+        Endpoint known = reached.get(endpoint);
+        return known == null ? look(endpoint, other, settings) : known;
+    }
+
+    private Endpoint look(Endpoint outside, Endpoint address, EtcdSettings settings) {
+        Answer first = knock(outside);
+        if (first == Answer.OPEN && answers(outside, settings)) {
+            return keep(outside, outside);
+        }
+        Answer second = knock(address);
+        if (second == Answer.OPEN) {
+            return keep(outside, address);
+        }
+        return first != Answer.REFUSED && second == Answer.REFUSED ? address : outside;
+    }
+
+    /**
+     * Whether etcd answers at {@code endpoint}. An open port proves nothing: in another network, the address may belong
+     * to a different service, even one that uses TLS.
+     */
+    private boolean answers(Endpoint endpoint, EtcdSettings settings) {
+        try (EtcdClient client = clients.connect(settings.withEndpoints(List.of(endpoint)))) {
+            client.maintenance().status(endpoint);
+            return true;
+        } catch (OperatorException e) {
+            return e.failure().exitCode() != ExitCode.BAD_CONNECTION;
+        }
+    }
+
+    private Endpoint keep(Endpoint outside, Endpoint open) {
+        reached.put(outside, open);
+        return open;
+    }
+
+    private static Answer knock(Endpoint endpoint) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), (int) LONGEST.toMillis());
+            return Answer.OPEN;
+        } catch (ConnectException e) {
+            return Answer.REFUSED;
+        } catch (IOException e) {
+            return Answer.NONE;
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.journal.ChangeOrder;
+import dev.quorate.change.journal.ChangeRecord;
+import dev.quorate.change.journal.ChangeRecords;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.SwitchMember;
+import dev.quorate.change.step.member.RestartMember;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepGate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the operations of one command so that any console can pause, abort or continue them. The command is recorded on the hosts
+ * before its first change. The record is read again before each operation and before each member is restarted: the command stops
+ * there if it was paused or aborted, or if another console has taken it over. So a killed console leaves no lock behind.
+ */
+public final class RollingChange {
+    private final OperationRunner operations;
+    private final ChangeOrder order;
+    private final String run = UUID.randomUUID().toString();
+
+    /** The members whose hosts have the record of this run. */
+    private Set<String> recorded = Set.of();
+
+    public RollingChange(OperationRunner operations, ChangeOrder order) {
+        this.operations = operations;
+        this.order = order;
+    }
+
+    /**
+     * Runs the next operation of the command, as {@link OperationRunner#run} does.
+     *
+     * @param last whether the command is complete after it, so that its record is deleted
+     * @return what was done or, in a dry run, would be done
+     * @throws OperatorException also if the command must stop, or another one is paused
+     */
+    public PlanReport run(Invocation line, KnownCluster cluster, ClusterOperation operation, boolean last)
+            throws Exception {
+        if (cluster.isNew() || line.dryRun()) {
+            return operations.run(line, cluster, operation, _ -> StepGate.OPEN);
+        }
+        PlanReport report = runRecorded(line, cluster, operation);
+        if (last) {
+            operations.withRecords(cluster, this::finish);
+        }
+        return report;
+    }
+
+    private PlanReport runRecorded(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
+        AtomicBoolean begun = new AtomicBoolean();
+        try {
+            return operations.run(line, cluster, operation, context -> {
+                begun.set(true);
+                return new Gate(line, context);
+            });
+        } catch (Stop stop) {
+            throw new OperatorException(stop.failure, stop);
+        } catch (OperatorException e) {
+            if (!recorded.isEmpty()
+                    && !begun.get()
+                    && e.failure().refusal() == Refusal.NOT_CONFIRMED
+                    && operations.withRecords(cluster, this::pause)) {
+                line.note("%s is paused; to continue: cluster resume %2$s; to end it here: cluster abort %2$s"
+                        .formatted(order.title(), cluster.spec().name()));
+            }
+            throw e;
+        }
+    }
+
+    /** Records that this run has stopped between two operations, unless it was aborted or taken over meanwhile. */
+    private boolean pause(ChangeRecords records) throws InterruptedException {
+        Optional<ChangeRecord> own =
+                records.open().filter(change -> change.run().equals(run));
+        if (own.isPresent()) {
+            records.set(own.get(), ChangeRecord.State.PAUSED);
+        }
+        return own.isPresent();
+    }
+
+    /**
+     * For changes that are not repairs, and so can wait.
+     *
+     * @throws OperatorException if a rolling change is paused, or may be running on another machine
+     */
+    public static void requireNone(OperationRunner operations, KnownCluster cluster) throws InterruptedException {
+        if (cluster.isNew()) {
+            return;
+        }
+        Optional<ChangeRecord> open = operations.withRecords(cluster, records -> {
+            String console = records.console();
+            return records.open().filter(change -> change.holdsBack(console));
+        });
+        if (open.isPresent()) {
+            throw new OperatorException(open.get().refusal(cluster.spec().name()));
+        }
+    }
+
+    /** A run that had nothing left to do also ends the interrupted one that it repeats. */
+    private boolean finish(ChangeRecords records) throws InterruptedException {
+        boolean own = records.read().stream()
+                .anyMatch(copy -> recorded.isEmpty()
+                        ? copy.order().isSameAs(order)
+                        : copy.run().equals(run));
+        if (own) {
+            records.delete();
+        }
+        return own;
+    }
+
+    /** Decides before each change of one operation whether it may be made. */
+    private final class Gate implements StepGate {
+        private final Invocation line;
+        private final OperationContext cluster;
+        private boolean passed;
+
+        Gate(Invocation line, OperationContext cluster) {
+            this.line = line;
+            this.cluster = cluster;
+        }
+
+        @Override
+        public synchronized void before(Step step) throws InterruptedException {
+            if (!step.changes()) {
+                return;
+            }
+            if (recorded.isEmpty()) {
+                claim(records(_ -> true));
+            } else if (!passed || step instanceof RestartMember || step instanceof SwitchMember) {
+                check(step);
+            }
+            passed = true;
+        }
+
+        private void check(Step next) throws InterruptedException {
+            String what = "%s stopped before '%s' on %s: ".formatted(order.title(), next.title(), next.target());
+            List<ChangeRecord> copies = records(recorded::contains).read();
+            if (copies.isEmpty()) {
+                throw new Stop(Failure.of(
+                        ExitCode.ERROR, what + "it was taken over by another console, or all hosts were rebooted"));
+            }
+            copies.forEach(copy -> requireRunning(copy, what));
+        }
+
+        private ChangeRecords records(Predicate<String> members) {
+            List<Node> nodes = OperationContext.nodes(cluster.current()).stream()
+                    .filter(node -> members.test(node.name()))
+                    .toList();
+            return new ChangeRecords(nodes, cluster.tools().here(), cluster.home());
+        }
+
+        private void claim(ChangeRecords records) throws InterruptedException {
+            String console = records.console();
+            records.open().ifPresent(other -> takeOver(other, console));
+            recorded =
+                    records.write(new ChangeRecord(order, ChangeRecord.State.RUNNING, run, console)).members().stream()
+                            .map(Node::name)
+                            .collect(Collectors.toSet());
+        }
+
+        /**
+         * Only the same order continues a change, so that a console that still runs works on the member that this one begins with.
+         * One that may still run elsewhere is taken over only on request.
+         */
+        private void takeOver(ChangeRecord other, String console) {
+            boolean continues = other.order().isSameAs(order) && (order.resumed() || !other.mayRunBesides(console));
+            if (other.holdsBack(console) && !continues) {
+                throw new Stop(other.refusal(cluster.spec().name()));
+            }
+            if (other.mayRunBesides(console)) {
+                line.note("taking over from %s; if that console still runs, it stops before the next member"
+                        .formatted(other.console()));
+            }
+        }
+
+        private void requireRunning(ChangeRecord copy, String what) {
+            String name = cluster.spec().name();
+            if (!copy.run().equals(run)) {
+                throw new Stop(Failure.of(ExitCode.ERROR, what + "taken over by " + copy.console()));
+            }
+            switch (copy.state()) {
+                case RUNNING -> {}
+                case PAUSED ->
+                    throw new Stop(new Failure(
+                            what + "paused by " + copy.console(),
+                            "to continue: cluster resume " + name,
+                            ExitCode.ERROR));
+                case ABORTED ->
+                    throw new Stop(new Failure(
+                            what + "aborted by " + copy.console(),
+                            "to see what is left: cluster drift " + name,
+                            ExitCode.ERROR));
+            }
+        }
+    }
+
+    /** Ends a plan between two steps, neither of which has failed. */
+    private static final class Stop extends RuntimeException {
+        private final Failure failure;
+
+        Stop(Failure failure) {
+            super(failure.what());
+            this.failure = failure;
+        }
+    }
+}

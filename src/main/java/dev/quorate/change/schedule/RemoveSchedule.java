@@ -1,0 +1,52 @@
+package dev.quorate.change.schedule;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/** Removes the snapshot schedule of a host, with its logins. The snapshots stay. */
+public record RemoveSchedule(ScheduleLayout layout) implements Step {
+
+    @Override
+    public String title() {
+        return "remove snapshot schedule";
+    }
+
+    @Override
+    public String target() {
+        return layout.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        List<String> changes = present().stream().map(path -> "delete " + path).toList();
+        return changes.isEmpty() ? StepState.done("none") : StepState.needed("it is installed", changes);
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        Host host = layout.host();
+        if (present().contains(layout.timerFile())) {
+            host.run(ShellCommand.changes("systemctl", "disable", "--now", layout.timer()))
+                    .orThrow();
+        }
+        // Both fail if the service is not loaded.
+        host.run(ShellCommand.changes("systemctl", "stop", layout.service()));
+        host.run(ShellCommand.changes("systemctl", "reset-failed", layout.service()));
+        for (Path path : present()) {
+            host.files().delete(path);
+        }
+        host.run(ShellCommand.changes("systemctl", "daemon-reload")).orThrow();
+    }
+
+    private Set<Path> present() throws InterruptedException {
+        return layout.host()
+                .files()
+                .stats(List.of(layout.timerFile(), layout.serviceFile(), layout.configuration(), layout.state()))
+                .keySet();
+    }
+}

@@ -1,0 +1,37 @@
+package dev.quorate.change.schedule;
+
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+
+/** Starts the timer of a schedule, now and at every boot. */
+public record StartTimer(ScheduleLayout layout) implements Step {
+
+    @Override
+    public String title() {
+        return "start timer";
+    }
+
+    @Override
+    public String target() {
+        return layout.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        boolean active = ScheduleStatus.of(layout.member())
+                .filter(ScheduleStatus::active)
+                .isPresent();
+        return active ? StepState.done() : StepState.needed("it is not active", List.of(enable().toString()));
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        layout.host().run(enable()).orThrow();
+    }
+
+    private ShellCommand enable() {
+        return ShellCommand.changes("systemctl", "enable", "--now", layout.timer());
+    }
+}

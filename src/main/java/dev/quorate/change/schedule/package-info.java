@@ -1,0 +1,11 @@
+/**
+ * A systemd timer on a member's host that saves snapshots without the console: the steps that install and remove it, and
+ * its status.
+ *
+ * <p>The timer runs a shell script with the host's own etcdctl, so hosts need no Java. Uploads are left to rclone, which
+ * supports S3 and most other storage. The host is the only record of a schedule, so every console sees the same.
+ */
+@NullMarked
+package dev.quorate.change.schedule;
+
+import org.jspecify.annotations.NullMarked;

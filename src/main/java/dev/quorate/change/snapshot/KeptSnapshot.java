@@ -1,0 +1,77 @@
+package dev.quorate.change.snapshot;
+
+import dev.quorate.format.snapshot.TrailingDigest;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A snapshot in a folder.
+ *
+ * @param file its path in its {@link SnapshotStorage}
+ * @param saved when it was saved; without a manifest, when the file was last modified
+ * @param size in bytes
+ * @param manifest empty if there is none, or if it belongs to another file
+ */
+public record KeptSnapshot(Path file, Instant saved, long size, Optional<SnapshotManifest> manifest) {
+
+    public static final Comparator<KeptSnapshot> NEWEST_FIRST =
+            Comparator.comparing(KeptSnapshot::saved).reversed().thenComparing(KeptSnapshot::name);
+
+    /** A file on this machine. */
+    public static KeptSnapshot of(Path file) throws IOException {
+        return of(file, Files.getLastModifiedTime(file).toInstant(), Files.size(file), manifest(file));
+    }
+
+    public static KeptSnapshot of(Path file, Instant modified, long size, Optional<SnapshotManifest> manifest) {
+        return new KeptSnapshot(file, manifest.map(SnapshotManifest::saved).orElse(modified), size, manifest);
+    }
+
+    /** Ignores the manifest of an older file with the same name: its SHA-256 differs from the one at the end of this file. */
+    private static Optional<SnapshotManifest> manifest(Path file) throws IOException {
+        Path manifest = SnapshotFolder.manifest(file);
+        if (!Files.isRegularFile(manifest)) {
+            return Optional.empty();
+        }
+        String digest = digest(file);
+        return SnapshotManifest.parse(Files.readString(manifest))
+                .filter(found -> found.sha256().equals(digest));
+    }
+
+    private static String digest(Path file) throws IOException {
+        byte[] last = new byte[TrailingDigest.LENGTH];
+        try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "r")) {
+            content.seek(Math.max(0, content.length() - last.length));
+            int read = content.read(last);
+            return read == last.length ? HexFormat.of().formatHex(last) : "";
+        }
+    }
+
+    public String name() {
+        return file.getFileName().toString();
+    }
+
+    public String manifestName() {
+        return SnapshotFolder.manifest(file).getFileName().toString();
+    }
+
+    /** Equal for snapshots of one cluster. The name is not enough in a directory that several operators use. */
+    public List<String> origin() {
+        return List.of(cluster(), manifest.map(SnapshotManifest::clusterId).orElse(""));
+    }
+
+    /** 0 without a manifest. */
+    public long revision() {
+        return manifest.map(SnapshotManifest::revision).orElse(0L);
+    }
+
+    public String cluster() {
+        return manifest.map(SnapshotManifest::cluster).orElse("");
+    }
+}

@@ -1,0 +1,98 @@
+package dev.quorate.change.snapshot;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Sessions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The folder with the snapshots of the cluster in use. Commands accept the file name alone for a snapshot in it. */
+public final class SnapshotFolder {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final QuorateHome home;
+    private final Sessions sessions;
+    private final Clock clock;
+
+    public SnapshotFolder(QuorateHome home, Sessions sessions, Clock clock) {
+        this.home = home;
+        this.sessions = sessions;
+        this.clock = clock;
+    }
+
+    public static Path manifest(Path file) {
+        return file.resolveSibling(file.getFileName() + ".json");
+    }
+
+    private Optional<Path> directory() {
+        return sessions.current().cluster().map(name -> home.cluster(name).resolve("snapshots"));
+    }
+
+    /** The snapshot that {@code word} names, which must exist. */
+    public SnapshotFile existing(String word) {
+        return SnapshotFile.existing(resolved(word));
+    }
+
+    /** Resolves {@code word}: an existing file, else a snapshot in this folder. */
+    public String resolved(String word) {
+        return directory()
+                .filter(folder -> !word.contains("/") && !Files.exists(Path.of(word)))
+                .map(folder -> folder.resolve(word))
+                .filter(Files::isRegularFile)
+                .map(Path::toString)
+                .orElse(word);
+    }
+
+    /** The file to save to: {@code word}, else a new file in this folder, named after the current time. */
+    public Path target(Optional<String> word) {
+        if (word.isPresent()) {
+            return Path.of(word.get());
+        }
+        if (directory().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "snapshot save needs <file>: the file to save into",
+                    "with a saved context it may be left out: connect ENDPOINTS --save NAME");
+        }
+        return created().resolve(TIME.format(clock.instant()) + ".db");
+    }
+
+    /** This folder, which is created if it is missing. */
+    public Path created() {
+        Path folder = directory()
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS, "no context is in use: name a directory of snapshots"));
+        try {
+            PrivateFiles.createFolder(folder);
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(folder, e);
+        }
+        return folder;
+    }
+
+    /** The file names in this folder, for completion; empty if it cannot be read. */
+    public List<String> names() {
+        try {
+            return directory().stream()
+                    .flatMap(folder -> new LocalStorage(folder).snapshots().stream())
+                    .sorted(KeptSnapshot.NEWEST_FIRST)
+                    .map(KeptSnapshot::name)
+                    .toList();
+        } catch (OperatorException e) {
+            return List.of();
+        }
+    }
+}

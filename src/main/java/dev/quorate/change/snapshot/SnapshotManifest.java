@@ -1,0 +1,93 @@
+package dev.quorate.change.snapshot;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.kernel.output.JsonRenderer;
+import dev.quorate.kernel.output.Tree;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Describes a snapshot and its cluster at the time it was saved. Stored as {@code FILE.json} next to the snapshot.
+ *
+ * @param cluster name of the context, else the first endpoint
+ * @param clusterId in hexadecimal; empty if unknown
+ * @param member name of the member it was taken from; empty if unknown
+ * @param etcdVersion of that member; empty if unknown
+ * @param storageVersion empty before etcd 3.6
+ * @param size of the file in bytes
+ * @param sha256 of the database; the file ends with the same digest
+ * @param alarms such as {@code NOSPACE of etcd1}
+ */
+public record SnapshotManifest(
+        Instant saved,
+        String cluster,
+        String clusterId,
+        String endpoint,
+        String member,
+        String etcdVersion,
+        String clusterVersion,
+        String storageVersion,
+        long revision,
+        long size,
+        String sha256,
+        boolean authentication,
+        List<String> alarms) {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    public String json() {
+        var text = new ByteArrayOutputStream();
+        new JsonRenderer(text::writeBytes, false).write(tree());
+        return text.toString(StandardCharsets.UTF_8) + "\n";
+    }
+
+    public Tree tree() {
+        return Tree.fields()
+                .put("saved", saved.toString())
+                .put("cluster", cluster)
+                .put("clusterId", clusterId)
+                .put("endpoint", endpoint)
+                .put("member", member)
+                .put("etcdVersion", etcdVersion)
+                .put("clusterVersion", clusterVersion)
+                .put("storageVersion", storageVersion)
+                .put("revision", revision)
+                .put("size", size)
+                .put("sha256", sha256)
+                .put("auth", authentication)
+                .put("alarms", Tree.array(alarms.stream().map(Tree::of).toList()))
+                .build();
+    }
+
+    /** Parses a manifest; empty if {@code text} is not one. */
+    public static Optional<SnapshotManifest> parse(String text) {
+        try {
+            JsonNode fields = JSON.readTree(text);
+            List<String> alarms = new ArrayList<>();
+            fields.path("alarms").forEach(alarm -> alarms.add(alarm.asText()));
+            return Optional.of(new SnapshotManifest(
+                    Instant.parse(fields.path("saved").asText()),
+                    fields.path("cluster").asText(),
+                    fields.path("clusterId").asText(),
+                    fields.path("endpoint").asText(),
+                    fields.path("member").asText(),
+                    fields.path("etcdVersion").asText(),
+                    fields.path("clusterVersion").asText(),
+                    fields.path("storageVersion").asText(),
+                    fields.path("revision").asLong(),
+                    fields.path("size").asLong(),
+                    fields.path("sha256").asText(),
+                    fields.path("auth").asBoolean(),
+                    alarms));
+        } catch (JsonProcessingException | DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.quorate.change.snapshot;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.format.snapshot.KeyGroups;
+import dev.quorate.format.snapshot.SnapshotContents;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.format.snapshot.SnapshotFile;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An undamaged snapshot, with what an operator must know before it replaces the data of a cluster.
+ *
+ * @param sha256 of the database, in hexadecimal
+ * @param saved when it was saved
+ * @param revision of the newest key
+ * @param lastIndex index of the last raft log entry that it contains
+ * @param size of the database in bytes
+ * @param version of the cluster it is from; empty if the file does not say
+ * @param authentication whether authentication was on, so that users and passwords of that time are restored
+ * @param prefixes the first parts of its keys, those with most data first
+ */
+public record VerifiedSnapshot(
+        Path file,
+        String sha256,
+        Instant saved,
+        long revision,
+        long lastIndex,
+        long size,
+        Optional<EtcdVersion> version,
+        boolean authentication,
+        List<Bytes> prefixes) {
+
+    public VerifiedSnapshot {
+        prefixes = List.copyOf(prefixes);
+    }
+
+    /**
+     * Reads the whole of {@code file}.
+     *
+     * @throws OperatorException if it is missing, damaged or not a snapshot
+     */
+    public static VerifiedSnapshot of(Path file) {
+        SnapshotFile snapshot = SnapshotFile.existing(file.toString());
+        String sha256 = snapshot.checkedDigest();
+        SnapshotContents contents = SnapshotContents.of(snapshot);
+        Instant saved = SnapshotFaults.reading(file, () -> KeptSnapshot.of(file).saved());
+        return new VerifiedSnapshot(
+                file,
+                sha256,
+                saved,
+                contents.status().revision(),
+                contents.cluster().consistentIndex(),
+                contents.status().totalSize(),
+                contents.status().storageVersion().or(contents.cluster()::clusterVersion),
+                contents.cluster().authentication(),
+                contents.groups().stream().map(KeyGroups.Group::prefix).toList());
+    }
+}

@@ -1,0 +1,55 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.TlsMode;
+import java.nio.file.Path;
+
+/**
+ * Checks that a host trusts the CA of the peer certificates. With {@code server-only} peers etcd gets no CA file, because it would
+ * then require certificates of both sides. So members verify each other with the CAs of their system.
+ */
+public record CheckPeerTrust(NodeLayout member) implements CheckStep {
+    private static final ShellScript VERIFY =
+            new ShellScript("verify the peer certificate", "openssl verify -untrusted \"$1\" \"$1\"");
+
+    /** The exit status of OpenSSL for a certificate that it rejects. A host without OpenSSL is not checked. */
+    private static final int REJECTED = 2;
+
+    /** Only for members that begin to use this mode: those that have worked with it may get their CAs in another way. */
+    public static Stage of(OperationContext context) {
+        return Stage.parallel(context.reached(), CheckPeerTrust::new)
+                .onlyIf(context.spec().tls().peers() == TlsMode.SERVER_ONLY
+                        && context.all().size() > 1
+                        && (context.cluster().isNew() || context.cluster().changesTls()));
+    }
+
+    @Override
+    public String title() {
+        return "check trusted CAs";
+    }
+
+    @Override
+    public String target() {
+        return member.member().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        Path certificate = member.node().settings().path(Setting.PEER_CERT_FILE).orElseThrow();
+        if (member.host().files().stat(certificate).isEmpty()) {
+            return StepState.unknownUntil("distribute certificates");
+        }
+        return member.host().run(VERIFY.reads(certificate)).status() == REJECTED
+                ? StepState.blocked(
+                        "with server-only peers, members trust only the CAs of their system, and those do not accept "
+                                + certificate,
+                        "set configuration.tls.peers to mutual, or add the CA to the system's trust store on every host")
+                : StepState.done();
+    }
+}

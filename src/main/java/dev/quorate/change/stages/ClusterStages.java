@@ -1,0 +1,398 @@
+package dev.quorate.change.stages;
+
+import static dev.quorate.change.operation.OperationContext.nodes;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.x509.AuthorityRequest;
+import dev.quorate.adapter.x509.CertificateRequest;
+import dev.quorate.change.adoption.CheckCertificates;
+import dev.quorate.change.adoption.CompareCertificates;
+import dev.quorate.change.home.ClientSettings;
+import dev.quorate.change.home.JoinedMembers;
+import dev.quorate.change.node.FirewallRule;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.MemberMove;
+import dev.quorate.change.node.NodeFile;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.step.certificate.DistributeCertificates;
+import dev.quorate.change.step.certificate.ImportAuthority;
+import dev.quorate.change.step.certificate.IssueCertificates;
+import dev.quorate.change.step.certificate.RecordInstallations;
+import dev.quorate.change.step.host.AdmitUsers;
+import dev.quorate.change.step.host.CheckClocks;
+import dev.quorate.change.step.host.ConfigureFirewall;
+import dev.quorate.change.step.host.CreateUser;
+import dev.quorate.change.step.host.PrepareDirectories;
+import dev.quorate.change.step.host.WriteProfile;
+import dev.quorate.change.step.member.AwaitHealthy;
+import dev.quorate.change.step.member.CheckMembers;
+import dev.quorate.change.step.member.CheckStoppedData;
+import dev.quorate.change.step.member.ExpectedVotes;
+import dev.quorate.change.step.member.ParkFormerData;
+import dev.quorate.change.step.member.ParkLeftovers;
+import dev.quorate.change.step.member.RestartMember;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.change.step.member.StartMember;
+import dev.quorate.change.step.member.WriteReadCheck;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.FirewallSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.ProfileSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The stages that make hosts match the cluster file. Each covers all hosts that can be worked on. An operation lists
+ * the stages it needs; a stage without steps is left out of the plan.
+ */
+public final class ClusterStages {
+
+    private final OperationContext cluster;
+    private final ClusterSpec spec;
+    private final PlanOptions options;
+    private final EtcdSource source;
+    private final PkiStore pki;
+    private final List<NodeLayout> reached;
+
+    /** The steps that install and configure each member. */
+    private final List<MemberSteps> members;
+
+    public ClusterStages(OperationContext cluster, PlanOptions options) {
+        this.cluster = cluster;
+        this.spec = cluster.spec();
+        this.options = options;
+        this.source = new EtcdSource(spec.etcd(), cluster.tools());
+        this.pki = cluster.pki();
+        this.reached = cluster.reached();
+        this.members = reached.stream().map(this::steps).toList();
+    }
+
+    private MemberSteps steps(NodeLayout layout) {
+        Step certificates = cluster.keepsCertificates()
+                ? new CompareCertificates(layout, cluster.tools().clock())
+                : new DistributeCertificates(layout.host(), files(layout), this::awaited);
+        return MemberSteps.of(
+                layout,
+                source.stepFor(layout),
+                certificates,
+                cluster.timestamp(),
+                cluster.home().isAdopted());
+    }
+
+    /** Checks what concerns the cluster as a whole, and reports all obstacles at once. */
+    public Stage checkHosts() {
+        List<Step> steps = new ArrayList<>();
+        if (spec.service().onHosts()) {
+            steps.add(new CheckClocks(spec.name(), hosts(), cluster.tools().clock()));
+        }
+        List<String> onRecord = JoinedMembers.of(cluster.home()).names();
+        if (!onRecord.isEmpty()) {
+            List<JoiningMember> expected =
+                    nodes(cluster.all()).stream().map(JoiningMember::new).toList();
+            Set<String> moving = current().stream()
+                    .filter(ClusterStages::moves)
+                    .map(member -> member.layout().member().name())
+                    .collect(Collectors.toSet());
+            RunningCluster running = asItWas();
+            steps.add(new CheckMembers(expected, onRecord, running, moving));
+            steps.add(new CheckStoppedData(nodes(cluster.current()), running));
+        }
+        steps.addAll(source.checks(hosts()));
+        return new Stage("check hosts", Stage.Order.PARALLEL, steps);
+    }
+
+    /**
+     * The running cluster, by the endpoints in its file and by the saved ones: the file may already have new addresses.
+     */
+    private RunningCluster asItWas() {
+        RunningCluster now = cluster.etcd();
+        Set<Endpoint> endpoints = new LinkedHashSet<>(now.settings().endpoints());
+        cluster.saved().to(spec.name()).ifPresent(saved -> endpoints.addAll(saved.endpoints()));
+        return new RunningCluster(
+                now.name(), now.clients(), now.settings().withEndpoints(List.copyOf(endpoints)), now.patience());
+    }
+
+    /** Moves aside data of another etcd where a member is to be installed, if the operator allows it. */
+    public Stage parkLeftovers() {
+        return Stage.parallel(reached, layout -> new ParkLeftovers(layout.node(), spec.token(), cluster.timestamp()))
+                .onlyIf(options.park());
+    }
+
+    /** Moves aside data of former members where new members are to join, if the operator allows it. */
+    public Stage parkFormerData() {
+        return Stage.parallel(
+                        cluster.joining(),
+                        layout -> new ParkFormerData(
+                                new JoiningMember(layout.node()), cluster.etcd(), cluster.timestamp()))
+                .onlyIf(options.park());
+    }
+
+    public Stage importAuthority() {
+        return Stage.of(authoritySource()
+                        .map(from -> new ImportAuthority(spec.name(), pki, from, options.passphrases())))
+                .onlyIf(!cluster.keepsCertificates());
+    }
+
+    public Stage issueCertificates() {
+        AuthorityRequest request = spec.certificates().authority().request();
+        Optional<AuthorityRequest> made = authoritySource().isPresent() ? Optional.empty() : Optional.of(request);
+        return Stage.of(new IssueCertificates(
+                        spec.name(), pki, new IssueCertificates.Signer(made, options.passphrases()), requests()))
+                .onlyIf(!cluster.keepsCertificates());
+    }
+
+    /** Downloads or unpacks etcd for the hosts, on this machine. */
+    public Stage fetchEtcd() {
+        return source.preparation(hosts());
+    }
+
+    public Stage installEtcd() {
+        return Stage.parallel(members, MemberSteps::program);
+    }
+
+    public Stage createUsers() {
+        return Stage.parallel(
+                        reached,
+                        layout -> new CreateUser(layout.host(), spec.service().account()))
+                .onlyIf(spec.service().onHosts());
+    }
+
+    /** Adds the users in the cluster file's profile to the group that may read the client key. */
+    public Stage admitUsers() {
+        return spec.profile().filter(profile -> !profile.users().isEmpty()).stream()
+                .map(this::admitUsers)
+                .findFirst()
+                .orElse(Stage.NONE);
+    }
+
+    private Stage admitUsers(ProfileSpec profile) {
+        return Stage.parallel(reached, layout -> new AdmitUsers(layout.host(), profile.group(), profile.users()));
+    }
+
+    /** Creates the directories of members. */
+    public Stage prepareDirectories() {
+        return Stage.parallel(reached, layout -> new PrepareDirectories(layout.host(), cluster.directories(layout)));
+    }
+
+    public Stage distributeCertificates() {
+        return Stage.parallel(members, MemberSteps::certificates)
+                .onlyIf(spec.tls().needsCertificates());
+    }
+
+    /** Like {@link #distributeCertificates}, for a repair: certificates that hosts keep need only work, not match the cluster file. */
+    public Stage provideCertificates() {
+        return cluster.keepsCertificates()
+                ? Stage.parallel(
+                                reached,
+                                layout -> new CheckCertificates(
+                                        layout, cluster.tools().clock()))
+                        .onlyIf(spec.tls().needsCertificates())
+                : distributeCertificates();
+    }
+
+    /** Records which certificates are on which host. */
+    public Stage recordInstallations() {
+        if (cluster.keepsCertificates()) {
+            return Stage.NONE;
+        }
+        Map<String, List<NodeFile>> files = new LinkedHashMap<>();
+        reached.forEach(layout -> files.put(layout.host().name(), files(layout)));
+        return Stage.of(new RecordInstallations(spec.name(), pki, files));
+    }
+
+    public Stage writeConfigurations() {
+        return Stage.parallel(staying(), MemberSteps::configuration);
+    }
+
+    public Stage writeUnits() {
+        return Stage.parallel(staying(), MemberSteps::unit);
+    }
+
+    /** An adopted cluster gets no rules for members whose whole network is allowed. */
+    public Stage configureFirewalls() {
+        return Stage.parallel(
+                        reached,
+                        layout -> new ConfigureFirewall(
+                                layout.firewall(),
+                                cluster.home().isAdopted()
+                                        ? FirewallRule.withoutImplied(layout.firewallRules())
+                                        : layout.firewallRules()))
+                .onlyIf(spec.firewall().kind() != FirewallSpec.Kind.NONE);
+    }
+
+    public Stage writeProfiles() {
+        List<NodeLayout> wanted = reached.stream()
+                .filter(layout -> layout.profileFile().isPresent())
+                .toList();
+        return Stage.parallel(
+                wanted,
+                layout -> new WriteProfile(layout.host(), layout.profileFile().orElseThrow()));
+    }
+
+    /**
+     * Starts members one after another, without waiting until each is ready. A member of a new cluster asks every other
+     * member whether the cluster already exists. A member that is not listening yet refuses at once; one that listens
+     * but does not serve yet costs a second (etcd's {@code isMemberBootstrapped}).
+     */
+    public Stage startMembers() {
+        return Stage.oneByOne(
+                staying(), member -> new StartMember(member.layout().node()));
+    }
+
+    /**
+     * Moves members to other addresses, ports or data directories, one at a time. They get their new configuration only now:
+     * if they all had it before and were restarted, they would no longer find each other.
+     */
+    public Stage moveMembers() {
+        return Stage.oneByOne(
+                current().stream().filter(ClusterStages::moves).toList(),
+                member -> member.moving(cluster, options.outage()));
+    }
+
+    private static boolean moves(MemberSteps member) {
+        return member.layout().move().isPresent();
+    }
+
+    /** The addresses at which members are reached until they have moved, by the name of the member. */
+    static Map<String, Set<String>> formerAddresses(OperationContext cluster) {
+        Map<String, Set<String>> addresses = new LinkedHashMap<>();
+        for (NodeLayout layout : cluster.reached()) {
+            layout.move()
+                    .map(MemberMove::formerHosts)
+                    .filter(hosts -> !hosts.isEmpty())
+                    .ifPresent(hosts -> addresses.put(layout.member().name(), hosts));
+        }
+        return addresses;
+    }
+
+    /**
+     * Waits until the cluster is healthy. The election takes a second or two, so etcdctl and etcdutl are installed
+     * meanwhile.
+     */
+    public Stage awaitHealthy() {
+        List<Step> steps = new ArrayList<>(List.of(cluster.awaitHealthy()));
+        reached.forEach(layout -> source.toolsFor(layout).ifPresent(steps::add));
+        return new Stage(AwaitHealthy.TITLE, Stage.Order.PARALLEL, steps)
+                .onlyIf(!current().isEmpty());
+    }
+
+    /** Installs etcdctl and etcdutl, which members do not need to run. */
+    public Stage installTools() {
+        return Stage.parallel(
+                reached.stream()
+                        .flatMap(layout -> source.toolsFor(layout).stream())
+                        .toList(),
+                Function.identity());
+    }
+
+    public Stage rememberMembers() {
+        return Stage.of(cluster.remember(names(OperationContext.current(cluster.all()))));
+    }
+
+    /**
+     * Adds new members one at a time, and records each as the last step, so that a replacement interrupted before is
+     * continued and not begun again. These stages come before rolling restarts, which may need the new votes. If a member cannot join, restarts that have a quorum without it still run.
+     */
+    public List<Stage> joinMembers() {
+        List<Stage> stages = new ArrayList<>();
+        List<NodeLayout> joined = new ArrayList<>(OperationContext.current(cluster.all()));
+        List<NodeLayout> serving = new ArrayList<>(cluster.current());
+        for (NodeLayout member : cluster.joining()) {
+            List<Stage> joining = new ArrayList<>(
+                    new JoinStages(member, cluster.etcd(List.copyOf(joined)), cluster, options.park()).stages());
+            joined.add(member);
+            serving.add(member);
+            joining.add(Stage.of(cluster.awaitHealthy(List.copyOf(serving))));
+            joining.add(Stage.of(cluster.remember(names(joined))));
+            joining.forEach(stage -> stages.add(stage.inBranch("newcomers")));
+        }
+        return stages;
+    }
+
+    private static List<String> names(List<NodeLayout> members) {
+        return members.stream().map(layout -> layout.member().name()).toList();
+    }
+
+    /** See {@link MemberSteps#restartIfSilent}. */
+    Stage restartSilent() {
+        return Stage.parallel(staying(), member -> member.restartIfSilent(cluster));
+    }
+
+    /** Restarts members whose program, configuration, unit or CA has changed since they were started, one at a time. */
+    public Stage restartOutdated() {
+        List<JoiningMember> joining =
+                nodes(cluster.joining()).stream().map(JoiningMember::new).toList();
+        ExpectedVotes expected = new ExpectedVotes(nodes(cluster.current()), joining);
+        return Stage.oneByOne(
+                staying(),
+                member -> new RestartMember(
+                        member.layout().node(),
+                        member.restartCauses(),
+                        cluster.etcd(),
+                        expected,
+                        RestartRules.allowing(options.outage())));
+    }
+
+    /** Writes a key through one member and reads it through all. Left out for an adopted cluster. */
+    public Stage writeAndRead() {
+        return Stage.of(new WriteReadCheck(
+                        spec.name(), nodes(reached), cluster.tools().clients(), cluster.settings(reached)))
+                .onlyIf(!cluster.home().isAdopted());
+    }
+
+    /** The steps of members that are already in the cluster or that start a new one. */
+    private List<MemberSteps> current() {
+        return members.stream().filter(member -> !member.layout().joins()).toList();
+    }
+
+    /** Those of {@link #current} that keep their addresses, ports and data directories. */
+    private List<MemberSteps> staying() {
+        return current().stream().filter(member -> !moves(member)).toList();
+    }
+
+    private List<Host> hosts() {
+        return reached.stream().map(NodeLayout::host).toList();
+    }
+
+    /** The files of certificates and keys that are still to be issued. */
+    private Set<Path> awaited() {
+        Set<Path> awaited = new LinkedHashSet<>();
+        for (CertificateRequest request : pki.missing(requests())) {
+            awaited.add(pki.directory().resolve(request.files().certificate()));
+            awaited.add(pki.directory().resolve(request.files().key()));
+        }
+        return awaited;
+    }
+
+    private List<CertificateRequest> requests() {
+        Map<String, Set<String>> former = formerAddresses(cluster);
+        List<NodeSpec> named = spec.members().stream()
+                .map(member -> member.withMoreNames(former.getOrDefault(member.name(), Set.of())))
+                .toList();
+        return new ClusterCertificates(spec.withMembers(named)).plan().requests();
+    }
+
+    private Optional<Path> authoritySource() {
+        return spec.certificates().authority().source();
+    }
+
+    private List<NodeFile> files(NodeLayout layout) {
+        return layout.certificates(pki.directory(), ClientSettings.authority(spec, pki));
+    }
+}

@@ -1,0 +1,153 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.change.node.HostNeeds;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.step.host.CheckHost;
+import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Makes the hosts and the cluster match the cluster file. To create a cluster, all hosts are needed; later, hosts that
+ * cannot be worked on are left out.
+ *
+ * @param ending runs when the cluster is up
+ */
+public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOperation {
+
+    /** An action that follows an operation. */
+    @FunctionalInterface
+    public interface Ending {
+        void of(Invocation line, KnownCluster cluster) throws Exception;
+    }
+
+    /** Runs nothing afterwards, as for a preview. */
+    public ClusterUp(PlanOptions options) {
+        this(options, (line, cluster) -> {});
+    }
+
+    @Override
+    public String name() {
+        return "cluster up";
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        cluster.cluster().requireSameTls();
+        ClusterStages stages = new ClusterStages(cluster, options);
+        return Stage.sequence(
+                List.of(
+                        stages.checkHosts(),
+                        stages.parkLeftovers(),
+                        stages.parkFormerData(),
+                        stages.importAuthority(),
+                        cluster.checkAuthority().onlyIf(cluster.spec().service().onHosts() || !options.outage()),
+                        stages.issueCertificates(),
+                        stages.fetchEtcd(),
+                        stages.installEtcd(),
+                        stages.createUsers(),
+                        stages.admitUsers(),
+                        stages.prepareDirectories(),
+                        stages.distributeCertificates(),
+                        stages.recordInstallations(),
+                        CheckPeerTrust.of(cluster),
+                        stages.writeConfigurations(),
+                        stages.writeUnits(),
+                        stages.configureFirewalls(),
+                        stages.writeProfiles(),
+                        stages.restartSilent().onlyIf(!cluster.cluster().isNew()),
+                        stages.startMembers(),
+                        stages.moveMembers(),
+                        stages.awaitHealthy(),
+                        stages.rememberMembers(),
+                        ObsoleteRules.afterEdit(cluster)),
+                dropFormerAddresses(cluster),
+                stages.joinMembers(),
+                List.of(stages.restartOutdated(), stages.writeAndRead()));
+    }
+
+    /**
+     * During a change of addresses, certificates contain the former ones too. The move is recorded before they are issued again
+     * without them, so that an interrupted run does not put them back. If a host was left out, its member may not have moved.
+     */
+    private List<Stage> dropFormerAddresses(OperationContext cluster) {
+        boolean allReached = cluster.reached().size() == cluster.all().size();
+        if (ClusterStages.formerAddresses(cluster).isEmpty() || !allReached) {
+            return List.of();
+        }
+        ClusterStages stages = new ClusterStages(cluster.moved(), options);
+        return List.of(
+                Stage.of(recordApplied(cluster)),
+                stages.issueCertificates(),
+                stages.distributeCertificates(),
+                stages.recordInstallations());
+    }
+
+    @Override
+    public boolean needs(NodeSpec member, KnownCluster cluster) {
+        return cluster.isNew();
+    }
+
+    @Override
+    public Optional<Step> check(NodeLayout member, Set<String> unreachable) {
+        HostNeeds needs = options.park() ? member.needs().whateverData() : member.needs();
+        return Optional.of(new CheckHost(member.node(), needs.withoutPortsOf(unreachable), member.move()));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return asShown(preview);
+    }
+
+    /** The risk of an operation whose plan shows everything it does. */
+    public static Risk asShown(PlanReport preview) {
+        return new Risk.Disruption(
+                preview.obstacles().none()
+                        ? "the hosts will be changed as shown"
+                        : "the hosts will be changed as shown, except where something is in the way");
+    }
+
+    /**
+     * Saves the cluster file under the cluster's name, so that later commands need only the name, even if this one is
+     * interrupted.
+     */
+    @Override
+    public void begin(KnownCluster cluster) {
+        cluster.keep();
+        if (cluster.isNew()) {
+            RevisionRecord.write(cluster.home(), 0);
+        }
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) throws Exception {
+        if (report.obstacles().none()) {
+            cluster.recordApplied();
+        }
+        if (RevisionRecord.of(cluster.home()).isEmpty()) {
+            RevisionRecord.write(cluster.home(), 0);
+        }
+        ending.of(line, cluster);
+    }
+
+    /** The step that records the cluster file as the one that the hosts match. */
+    private static KeepRecord recordApplied(OperationContext cluster) {
+        return new KeepRecord(
+                cluster.tools().here(),
+                "record new addresses",
+                cluster.home().applied(),
+                Optional.of(cluster.cluster().document().text()));
+    }
+}

@@ -1,0 +1,134 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.change.binary.InstalledEtcd;
+import dev.quorate.change.binary.ProgramChoice;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.NodeProgram;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.step.host.CheckArchive;
+import dev.quorate.change.step.host.CheckBinaries;
+import dev.quorate.change.step.host.FetchBinaries;
+import dev.quorate.change.step.host.ForArchitecture;
+import dev.quorate.change.step.host.InstallBinaries;
+import dev.quorate.change.step.host.InstallPackage;
+import dev.quorate.change.step.host.UnpackArchive;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.EtcdSpec;
+import dev.quorate.model.spec.EtcdSpec.Source;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** How etcd gets onto the hosts of a cluster. */
+final class EtcdSource {
+
+    /** The program that a member runs. The others are tools for people. */
+    private static final String MEMBER = "etcd";
+
+    /** The architectures that etcd is released for, as its file names spell them. */
+    private static final List<String> ARCHITECTURES = List.of("amd64", "arm64", "ppc64le", "s390x");
+
+    private final EtcdSpec spec;
+    private final EtcdBinaries binaries;
+    private final Host here;
+    private final Map<String, ProgramChoice> packed = new LinkedHashMap<>();
+
+    EtcdSource(EtcdSpec spec, OperationTools tools) {
+        this.spec = spec;
+        this.binaries = tools.binaries();
+        this.here = tools.here();
+        for (String program : spec.programs()) {
+            packed.put(
+                    program,
+                    new ProgramChoice(architecture -> folder(architecture).resolve(program), binaries.packed()));
+        }
+    }
+
+    /** The directory on the operator's machine with the programs for an architecture. */
+    private Path folder(String architecture) {
+        return switch (spec.source()) {
+            case Source.File file
+            when Files.isRegularFile(file.of(architecture)) -> binaries.unpacked(file.of(architecture));
+            case Source.File file -> file.of(architecture);
+            case Source.Release _, Source.Package _, Source.Present _ -> binaries.place(spec.version(), architecture);
+        };
+    }
+
+    /** Downloads or unpacks etcd on the operator's machine, for the architectures of {@code hosts}. */
+    Stage preparation(List<Host> hosts) {
+        List<Step> steps = new ArrayList<>();
+        for (String architecture : ARCHITECTURES) {
+            if (spec.source() instanceof Source.Release) {
+                steps.add(new ForArchitecture(
+                        architecture, hosts, new FetchBinaries(binaries, spec.version(), architecture)));
+            }
+            unpacking(architecture).ifPresent(archive -> steps.add(new ForArchitecture(architecture, hosts, archive)));
+        }
+        return new Stage(FetchBinaries.TITLE, Stage.Order.ONE_BY_ONE, steps);
+    }
+
+    private Optional<UnpackArchive> unpacking(String architecture) {
+        return spec.source() instanceof Source.File file && Files.isRegularFile(file.of(architecture))
+                ? Optional.of(new UnpackArchive(here, file.of(architecture), binaries.unpacked(file.of(architecture))))
+                : Optional.empty();
+    }
+
+    /** Checks the archives before anything is changed. */
+    List<Step> checks(List<Host> hosts) {
+        List<Step> steps = new ArrayList<>();
+        for (String architecture : ARCHITECTURES) {
+            unpacking(architecture)
+                    .ifPresent(
+                            archive -> steps.add(new ForArchitecture(architecture, hosts, new CheckArchive(archive))));
+        }
+        return steps;
+    }
+
+    Step stepFor(NodeLayout layout) {
+        Node node = layout.node();
+        return switch (spec.source()) {
+            case Source.Release _, Source.File _ -> InstallBinaries.of(node, programs(layout, true));
+            case Source.Package(List<String> names) -> new InstallPackage(node, names);
+            case Source.Present _ -> new CheckBinaries(node);
+        };
+    }
+
+    /** Installs only the member's etcd, at {@code place} instead of its usual path. */
+    Step stepFor(NodeLayout layout, Path place) {
+        Node node = layout.node().running(new InstalledEtcd(place, spec.version()));
+        NodeProgram program =
+                new NodeProgram(Objects.requireNonNull(packed.get(MEMBER), MEMBER), place, layout.programAccess());
+        return InstallBinaries.of(node, List.of(program));
+    }
+
+    /** Installs the programs that members do not need to run; empty if there are none. */
+    Optional<Step> toolsFor(NodeLayout layout) {
+        List<NodeProgram> tools = areOurs() ? programs(layout, false) : List.of();
+        return tools.isEmpty() ? Optional.empty() : Optional.of(InstallBinaries.ofTools(layout.node(), tools));
+    }
+
+    private List<NodeProgram> programs(NodeLayout layout, boolean member) {
+        List<NodeProgram> programs = new ArrayList<>();
+        packed.forEach((name, program) -> {
+            if (name.equals(MEMBER) == member) {
+                Path directory = layout.spec().etcd().directory();
+                programs.add(new NodeProgram(program, directory.resolve(name), layout.programAccess()));
+            }
+        });
+        return programs;
+    }
+
+    /** Whether quorate installs the programs itself, file by file, and so may remove them again. */
+    boolean areOurs() {
+        return spec.source() instanceof Source.Release || spec.source() instanceof Source.File;
+    }
+}

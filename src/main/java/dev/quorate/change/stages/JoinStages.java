@@ -1,0 +1,78 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.MemberList;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.step.member.AddMember;
+import dev.quorate.change.step.member.PromoteMember;
+import dev.quorate.change.step.member.StartMember;
+import dev.quorate.change.step.member.WriteNodeConfig;
+import dev.quorate.change.step.member.WriteUnit;
+import dev.quorate.kernel.plan.Deferred;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.nodeconfig.RenderedFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The stages by which one member joins a running cluster. Its configuration must list exactly the members that the
+ * cluster itself reports, so it is written after the member has been added.
+ *
+ * @param cluster reached through its existing members
+ * @param parked whether an earlier stage moves the data of a former member aside
+ */
+public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationContext context, boolean parked) {
+
+    /** Makes a step for the new member once the cluster knows it. */
+    @FunctionalInterface
+    private interface Making {
+        Step of(NodeLayout known);
+    }
+
+    public List<Stage> stages() {
+        JoiningMember newcomer = new JoiningMember(layout.node());
+        AddMember add = new AddMember(newcomer, cluster);
+        return List.of(
+                Stage.of(parked ? add.afterParking() : add),
+                Stage.of(deferred(
+                        "write node configuration",
+                        layout.configurationFile().map(RenderedFile::path).stream()
+                                .toList(),
+                        known -> new WriteNodeConfig(
+                                known.node(), known.configurationFile(), known.otherForms(context.timestamp())))),
+                Stage.of(deferred(
+                        "write unit",
+                        List.of(layout.spec().service().file()),
+                        known -> new WriteUnit(known.host(), known.unit(), known.joined()))),
+                Stage.of(new StartMember(layout.node())),
+                Stage.of(new PromoteMember(
+                        newcomer, cluster.with(context.tools().patience(OperationTools.TO_CATCH_UP)))));
+    }
+
+    private Step deferred(String title, List<Path> files, Making making) {
+        List<String> foreseen = files.stream().map(Path::toString).toList();
+        return new Deferred(title, layout.host().name(), AddMember.TITLE, foreseen, () -> known().map(making::of));
+    }
+
+    /**
+     * The new member with the membership that the cluster reports; empty until the member has been added. Once the
+     * member has data, etcd ignores the {@code initial-cluster} in its configuration.
+     */
+    private Optional<NodeLayout> known() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            JoiningMember newcomer = new JoiningMember(layout.node());
+            MemberList list = client.membership().list(false);
+            if (newcomer.among(list.members()).isEmpty()) {
+                return Optional.empty();
+            }
+            boolean started = layout.host().files().stat(layout.node().data()).isPresent();
+            return Optional.of(layout.joining(newcomer.initialCluster(list), started));
+        }
+    }
+}

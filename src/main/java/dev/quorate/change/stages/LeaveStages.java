@@ -1,0 +1,96 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.step.member.IfReachable;
+import dev.quorate.change.step.member.IfReachable.Reach;
+import dev.quorate.change.step.member.MoveLeader;
+import dev.quorate.change.step.member.ParkDataDirectory;
+import dev.quorate.change.step.member.RemoveMember;
+import dev.quorate.change.step.member.StopMember;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.session.health.MemberState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The stages by which one member leaves a running cluster, whether its host still answers or is lost for good. The
+ * membership changes first: the quorum is checked while the member still has its vote, and a removed member can never
+ * return with old data.
+ *
+ * @param others the members that stay
+ * @param snapshots saves their data first
+ */
+public record LeaveStages(
+        OperationContext cluster, NodeLayout leaving, List<NodeLayout> others, SnapshotTaker snapshots) {
+
+    /** @throws OperatorException if no member stays: the cluster and its data would be lost */
+    public LeaveStages {
+        others = List.copyOf(others);
+        if (others.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    leaving.member().name() + " is the only member: no other has a copy of its data",
+                    "add a member first: cluster grow NAME=ADDRESS; or end the cluster: cluster down");
+        }
+    }
+
+    /** Moves only the member's data aside: the member is to join again on the same host. */
+    public List<Stage> keepingTheHost() {
+        return Stage.sequence(
+                leave(),
+                ifReachable(List.of(
+                        Stage.of(new StopMember(leaving.node())),
+                        Stage.of(new ParkDataDirectory(leaving.node(), cluster.timestamp())))),
+                List.of(remember()));
+    }
+
+    /** Moves the member's data aside and removes everything else that was installed on the host. */
+    public List<Stage> leavingTheHost() {
+        return Stage.sequence(
+                leave(),
+                ifReachable(new RemovalStages(cluster, List.of(leaving), false).stages()),
+                List.of(remember()));
+    }
+
+    private List<Stage> leave() {
+        RunningCluster staying = cluster.etcd(others);
+        JoiningMember member = new JoiningMember(leaving.node());
+        return List.of(
+                Stage.of(SaveSnapshot.before(
+                        "removing-" + member.name(), cluster, staying, snapshots, client -> left(member, client))),
+                Stage.of(new MoveLeader(member.name(), staying)),
+                Stage.of(new RemoveMember(member, staying)));
+    }
+
+    private static Optional<String> left(JoiningMember member, EtcdClient client) throws InterruptedException {
+        List<Member> members = RunningCluster.look(client).members().stream()
+                .map(MemberState::member)
+                .toList();
+        return member.among(members).isPresent() ? Optional.empty() : Optional.of(member.name() + " is not a member");
+    }
+
+    private Stage remember() {
+        return Stage.of(cluster.remember(
+                others.stream().map(layout -> layout.member().name()).toList()));
+    }
+
+    private List<Stage> ifReachable(List<Stage> stages) {
+        Reach reach = new Reach(leaving.host());
+        return stages.stream()
+                .map(stage -> new Stage(
+                        stage.title(),
+                        stage.order(),
+                        stage.steps().stream()
+                                .map(step -> new IfReachable(reach, step))
+                                .toList()))
+                .toList();
+    }
+}

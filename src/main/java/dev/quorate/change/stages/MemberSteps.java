@@ -1,0 +1,161 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.change.adoption.FoundContent;
+import dev.quorate.change.node.AwaitedChanges;
+import dev.quorate.change.node.AwaitedChanges.Awaited;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeDirectory;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.OutdatedProcess;
+import dev.quorate.change.node.RestartCause;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.host.ContentComparison;
+import dev.quorate.change.step.host.PrepareDirectories;
+import dev.quorate.change.step.member.ExpectedVotes;
+import dev.quorate.change.step.member.MoveData;
+import dev.quorate.change.step.member.RestartMember;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.change.step.member.RestartSilentMember;
+import dev.quorate.change.step.member.UpdateMember;
+import dev.quorate.change.step.member.WriteNodeConfig;
+import dev.quorate.change.step.member.WriteUnit;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.RememberingStep;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.ProbeTimeouts;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The steps that install what a member is started with, and the reasons they give for a restart. */
+public record MemberSteps(
+        NodeLayout layout,
+        RememberingStep program,
+        RememberingStep certificates,
+        RememberingStep configuration,
+        RememberingStep unit) {
+
+    /** @param adopted whether the member's files may have been written by someone else */
+    static MemberSteps of(NodeLayout layout, Step program, Step certificates, String mark, boolean adopted) {
+        return new MemberSteps(
+                layout,
+                new RememberingStep(program),
+                new RememberingStep(certificates),
+                new RememberingStep(writeConfiguration(layout, mark, adopted)),
+                new RememberingStep(writeUnit(layout, adopted)));
+    }
+
+    /** Writes etcd's configuration file. See {@link #of}. */
+    public static Step writeConfiguration(NodeLayout layout, String mark, boolean adopted) {
+        ContentComparison meaning = adopted ? new FoundContent(layout)::ofConfiguration : ContentComparison.LITERAL;
+        return new WriteNodeConfig(layout.node(), layout.configurationFile(), layout.otherForms(mark), meaning);
+    }
+
+    /** Writes the unit, or the start script of a process of this machine. See {@link #of}. */
+    public static Step writeUnit(NodeLayout layout, boolean adopted) {
+        ContentComparison meaning = adopted ? new FoundContent(layout)::ofUnit : ContentComparison.LITERAL;
+        return new WriteUnit(layout.host(), layout.unit(), layout.joined(), meaning);
+    }
+
+    /**
+     * Moves the member to the addresses, ports and data directory of the cluster file. It is restarted even if it has been
+     * stopped, because its data is moved while it is down.
+     */
+    SwitchMember moving(OperationContext cluster, boolean outage) {
+        Node node = layout.node();
+        Node former = layout.former().orElse(node);
+        RunningCluster etcd = cluster.etcd();
+        List<NodeDirectory> data = layout.directories().stream()
+                .filter(directory -> directory.path().equals(node.dataDirectory()))
+                .toList();
+        List<RestartCause> causes = new ArrayList<>(restartCauses());
+        causes.add(() -> node.status().alive() ? StepState.done() : StepState.needed("it is stopped"));
+        return new SwitchMember(
+                SwitchMember.MOVE,
+                node.name(),
+                List.of(
+                        new UpdateMember(new JoiningMember(node), etcd),
+                        new PrepareDirectories(node.host(), data),
+                        new MoveData(former, node, etcd, outage, cluster.timestamp()),
+                        configuration,
+                        unit),
+                new RestartMember(
+                        layout.withoutData().node(), causes, etcd, ExpectedVotes.NONE, RestartRules.allowing(outage)));
+    }
+
+    /**
+     * Restarts the member if it is outdated and does not answer, but only while the others are seen to have a quorum: a firewall
+     * may hide members that serve from this machine.
+     */
+    Step restartIfSilent(OperationContext cluster) {
+        RunningCluster all = cluster.etcd();
+        return new RestartSilentMember(layout.node(), cluster.etcd(List.of(layout)), () -> {
+            StepState state = RestartCause.first(restartCauses()).look();
+            return state instanceof StepState.Needed && servesWithoutIt(all) ? state : StepState.done();
+        });
+    }
+
+    private boolean servesWithoutIt(RunningCluster cluster) throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            return ClusterProbe.look(
+                                    client,
+                                    ProbeTimeouts.within(cluster.settings().timeouts()))
+                            instanceof ClusterState state
+                    && state.votes().present()
+                    && state.members().stream()
+                            .noneMatch(member -> member.healthy()
+                                    && member.name().equals(layout.member().name()));
+        }
+    }
+
+    /**
+     * The reasons to restart a running member: its process does not match the cluster file, or will not match it once
+     * the other steps are done.
+     */
+    List<RestartCause> restartCauses() {
+        if (!layout.spec().tls().needsAuthority()) {
+            return causesButCertificates();
+        }
+        Path authority = new ClusterCertificates(layout.spec()).authority();
+        return causes(Stream.concat(
+                Stream.of(
+                        new Awaited(certificates, "the authority it trusts changes", change -> change.isOf(authority))),
+                ofVersion()));
+    }
+
+    /** Like {@link #restartCauses}, for a plan that does not change certificates. */
+    List<RestartCause> causesButCertificates() {
+        return causes(ofVersion());
+    }
+
+    private Stream<Awaited> ofVersion() {
+        return Stream.of(
+                new Awaited(
+                        program,
+                        "its program changes",
+                        change -> change.isOf(layout.node().program().etcd())),
+                new Awaited(configuration, "its configuration changes", Change.LineChange.class::isInstance),
+                new Awaited(unit, "its unit changes", Change.LineChange.class::isInstance));
+    }
+
+    private List<RestartCause> causes(Stream<Awaited> changes) {
+        Node node = layout.node();
+        return List.of(new AwaitedChanges(node, changes.toList()), new OutdatedProcess(node, files()));
+    }
+
+    private List<Path> files() {
+        List<Path> files = new ArrayList<>();
+        layout.configurationFile().ifPresent(file -> files.add(file.path()));
+        files.addAll(layout.spec().service().startedFrom());
+        new ClusterCertificates(layout.spec()).trusted().ifPresent(files::add);
+        return files;
+    }
+}

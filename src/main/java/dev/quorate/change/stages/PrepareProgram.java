@@ -1,0 +1,35 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+
+/**
+ * Puts a new program next to the one it is to replace, unless it has already replaced it.
+ *
+ * @param installed installs the program in its final place
+ * @param aside puts the program next to that place
+ */
+record PrepareProgram(Step installed, Step aside) implements Step {
+
+    static final String TITLE = "prepare binaries";
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return aside.target();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        return installed.inspect() instanceof StepState.Done done ? done : aside.inspect();
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        aside.apply();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.change.journal.ChangeRecords;
+import dev.quorate.change.node.NodeDirectory;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.schedule.RemoveSchedule;
+import dev.quorate.change.schedule.ScheduleLayout;
+import dev.quorate.change.step.host.RemoveFiles;
+import dev.quorate.change.step.host.RemoveFirewallRules;
+import dev.quorate.change.step.host.RemoveGroup;
+import dev.quorate.change.step.host.RemoveUser;
+import dev.quorate.change.step.member.ParkDataDirectory;
+import dev.quorate.change.step.member.PurgeData;
+import dev.quorate.change.step.member.RemoveService;
+import dev.quorate.change.step.member.StopMember;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.FirewallSpec;
+import dev.quorate.model.spec.ProfileSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The stages that remove members from their hosts, so that the hosts can be provisioned again. They do not change the
+ * membership of the cluster: see {@link dev.quorate.change.step.member.RemoveMember}.
+ *
+ * @param purge whether to delete data instead of moving it aside
+ */
+public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, boolean purge) {
+
+    public RemovalStages {
+        leaving = List.copyOf(leaving);
+    }
+
+    public List<Stage> stages() {
+        ClusterSpec spec = cluster.spec();
+        return List.of(
+                Stage.parallel(leaving, layout -> new StopMember(layout.node())),
+                Stage.parallel(leaving, this::removeData),
+                Stage.parallel(leaving, layout -> new RemoveSchedule(new ScheduleLayout(layout)))
+                        .onlyIf(spec.service().onHosts()),
+                Stage.parallel(
+                        leaving,
+                        layout -> new RemoveService(layout.host(), layout.spec().service())),
+                Stage.parallel(leaving, this::removeFiles),
+                Stage.parallel(leaving, layout -> new RemoveFirewallRules(layout.firewall(), layout.firewallRules()))
+                        .onlyIf(spec.firewall().kind() != FirewallSpec.Kind.NONE),
+                Stage.parallel(
+                                leaving,
+                                layout -> new RemoveFiles(layout.host(), "binaries", layout.programs(), List.of()))
+                        .onlyIf(new EtcdSource(spec.etcd(), cluster.tools()).areOurs()),
+                Stage.parallel(
+                                leaving,
+                                layout -> new RemoveUser(
+                                        layout.host(), spec.service().account(), layout.places()))
+                        .onlyIf(spec.service().onHosts()),
+                spec.profile()
+                        .filter(profile -> !profile.users().isEmpty())
+                        .map(this::removeGroup)
+                        .orElse(Stage.NONE));
+    }
+
+    private Step removeData(NodeLayout layout) {
+        return purge ? new PurgeData(layout.node()) : new ParkDataDirectory(layout.node(), cluster.timestamp());
+    }
+
+    private Step removeFiles(NodeLayout layout) {
+        List<Path> files = new ArrayList<>();
+        layout.configurationFile().ifPresent(file -> files.add(file.path()));
+        layout.profileFile().ifPresent(file -> files.add(file.path()));
+        files.add(ChangeRecords.directory(layout.node()));
+        Path pki = cluster.home().pki();
+        layout.certificates(pki, pki.resolve("ca.crt")).forEach(file -> files.add(file.target()));
+        List<Path> directories = layout.directories().reversed().stream()
+                .filter(directory -> !directory.shared())
+                .map(NodeDirectory::path)
+                .toList();
+        return new RemoveFiles(layout.host(), "files", files, directories);
+    }
+
+    private Stage removeGroup(ProfileSpec profile) {
+        return Stage.parallel(leaving, layout -> new RemoveGroup(layout.host(), profile.group(), profile.users()));
+    }
+}

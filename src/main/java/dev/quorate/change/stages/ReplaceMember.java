@@ -1,0 +1,193 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.change.adoption.CheckCertificates;
+import dev.quorate.change.home.JoinedMembers;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.HostNeeds;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.step.host.CheckBinaries;
+import dev.quorate.change.step.host.CheckHost;
+import dev.quorate.change.step.member.CheckRejoin;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.Deferred;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.EtcdSpec;
+import dev.quorate.model.spec.MemberSettings.State;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Removes a member from its cluster and lets it join again without its data: on the same host after its disk was lost,
+ * or on another host. It is removed before it is added again: the other way round, the cluster would need more votes
+ * while one is missing.
+ *
+ * @param name the command that runs it: {@code member replace}
+ * @param old the member as the cluster file had it before
+ * @param member the member as it is to be
+ */
+public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions options, SnapshotTaker snapshots)
+        implements ClusterOperation {
+
+    /** The other hosts get the member's address in their firewall rules, profiles and certificates, if they answer. */
+    @Override
+    public boolean needs(NodeSpec host, KnownCluster cluster) {
+        return host.equals(member);
+    }
+
+    @Override
+    public Optional<Step> check(NodeLayout layout, Set<String> unreachable) {
+        if (!layout.member().equals(member)) {
+            return Optional.empty();
+        }
+        HostNeeds needs = options.park() || old.equals(member) ? layout.needs().whateverData() : layout.needs();
+        return Optional.of(new CheckHost(layout.withoutData().node(), needs.withoutPortsOf(unreachable)));
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        List<Stage> stages = stages(cluster);
+        if (stages.isEmpty() || !JoinedMembers.of(cluster.home()).has(member.name())) {
+            return stages;
+        }
+        JoiningMember leaving = new JoiningMember(cluster.layout(old, State.NEW).node());
+        Step check = new CheckRejoin(leaving, cluster.etcd(cluster.currentBut(member.name())));
+        return Stage.sequence(List.of(Stage.of(check)), stages);
+    }
+
+    /** The plan for a member that has to leave whatever the state of the others. */
+    public List<Stage> stages(OperationContext cluster) {
+        if (cluster.reached().stream().noneMatch(layout -> layout.member().equals(member))) {
+            return List.of(); // its host is reported
+        }
+        cluster.cluster().requireSameTls();
+        boolean leaves = JoinedMembers.of(cluster.home()).has(member.name());
+        OperationContext joining = cluster.joining(cluster.layout(member, State.EXISTING));
+        // check() has refused data that must not be moved aside
+        ClusterStages stages =
+                new ClusterStages(joining, new PlanOptions(true, options.outage(), options.passphrases()));
+        OperationContext staying = joining.only(cluster.current().stream()
+                .filter(other -> !other.member().equals(member))
+                .toList());
+        ClusterStages others = new ClusterStages(staying, options);
+        return Stage.sequence(
+                List.of(
+                        stages.importAuthority(),
+                        staying.checkAuthority(),
+                        stages.issueCertificates().onlyIf(leaves && signsElsewhere(cluster.pki())),
+                        checkSupplied(joining).onlyIf(leaves)),
+                leaves ? leave(cluster) : List.of(),
+                List.of(
+                        ObsoleteRules.afterLeaving(old, staying),
+                        cluster.updateFile(),
+                        stages.parkLeftovers().onlyIf(!old.equals(member)),
+                        stages.parkFormerData()),
+                install(stages),
+                List.of(
+                        others.distributeCertificates().onlyIf(!staying.keepsCertificates()),
+                        others.recordInstallations(),
+                        others.configureFirewalls(),
+                        others.writeProfiles()),
+                afterLeaving(cluster, stages.joinMembers()));
+    }
+
+    /** Then certificates are requested and signed before the member leaves, as that can take days. */
+    private static boolean signsElsewhere(PkiStore store) {
+        return store.hasAuthority() && !store.signsHere();
+    }
+
+    @Override
+    public void begin(KnownCluster cluster) {
+        cluster.unlockAuthority(options.passphrases());
+    }
+
+    /** Checks what the plan cannot install while the member is still in the cluster. */
+    private static Stage checkSupplied(OperationContext joining) {
+        NodeLayout layout = joining.reached().getFirst();
+        List<Step> checks = new ArrayList<>();
+        if (joining.spec().etcd().source() instanceof EtcdSpec.Source.Present) {
+            checks.add(new CheckBinaries(layout.node()));
+        }
+        if (joining.keepsCertificates() && joining.spec().tls().needsCertificates()) {
+            checks.add(new CheckCertificates(layout, joining.tools().clock()));
+        }
+        return new Stage("check host", Stage.Order.PARALLEL, checks);
+    }
+
+    private static List<Stage> install(ClusterStages stages) {
+        return List.of(
+                stages.issueCertificates(),
+                stages.fetchEtcd(),
+                stages.installEtcd(),
+                stages.createUsers(),
+                stages.admitUsers(),
+                stages.prepareDirectories(),
+                stages.provideCertificates(),
+                stages.recordInstallations(),
+                stages.configureFirewalls(),
+                stages.writeProfiles(),
+                stages.installTools());
+    }
+
+    private List<Stage> leave(OperationContext cluster) {
+        List<NodeLayout> others = cluster.currentBut(member.name());
+        LeaveStages leaving = new LeaveStages(cluster, cluster.layout(old, State.NEW), others, snapshots);
+        return old.equals(member) ? leaving.keepingTheHost() : leaving.leavingTheHost();
+    }
+
+    /** While the member is still in the cluster with its old data, a dry run cannot determine how it will join. */
+    private List<Stage> afterLeaving(OperationContext cluster, List<Stage> joining) {
+        AtomicBoolean left = new AtomicBoolean();
+        List<Stage> stages = new ArrayList<>();
+        for (Stage stage : joining) {
+            List<Deferred> steps = stage.steps().stream()
+                    .map(step -> new Deferred(
+                            step.title(),
+                            step.target(),
+                            "remove member",
+                            List.of(),
+                            () -> hasLeft(cluster, left) ? Optional.of(step) : Optional.empty()))
+                    .toList();
+            stages.add(new Stage(stage.title(), stage.order(), steps));
+        }
+        return stages;
+    }
+
+    /** Whether the member has been removed; still true after it has joined again. */
+    private boolean hasLeft(OperationContext cluster, AtomicBoolean before) {
+        if (JoinedMembers.of(cluster.home()).isNewcomer(member.name())) {
+            before.set(true);
+        }
+        return before.get();
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Loss(
+                "%s; writes that only %s has are lost to the cluster".formatted(described(), member.name()),
+                member.name());
+    }
+
+    private String described() {
+        String where = old.address().equals(member.address()) ? "" : " at " + member.address();
+        return "%s leaves the cluster, its data is moved aside, and it joins again%s with a copy of the others' data"
+                .formatted(member.name(), where);
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        line.note(member.name() + " has the data of the other members, of which nothing was lost");
+    }
+}

@@ -1,0 +1,40 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Path;
+
+/**
+ * Replaces a program with the new one next to it. A running process keeps the old program until it ends.
+ *
+ * @param aside path of the new program
+ * @param install installs the new program from the operator's machine, in case there is none at {@code aside}
+ */
+record ReplaceProgram(Host host, Path aside, Path program, Step install) implements Step {
+
+    @Override
+    public String title() {
+        return install.title();
+    }
+
+    @Override
+    public String target() {
+        return install.target();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        return install.inspect();
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        if (host.files().stat(aside).isEmpty()) {
+            install.apply();
+            return;
+        }
+        host.run(ShellCommand.changes("mv", "-f", aside, program)).orThrow();
+    }
+}

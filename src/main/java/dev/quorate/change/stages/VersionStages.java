@@ -1,0 +1,131 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.adoption.CompareCertificates;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.host.ChangePackage;
+import dev.quorate.change.step.host.DownloadPackage;
+import dev.quorate.change.step.member.ExpectedVotes;
+import dev.quorate.change.step.member.RestartMember;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.EtcdSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The stages that change the members of a running cluster to the etcd version in its file. The new programs are put
+ * next to the old ones and checked there before the first member is changed. A member that crashes meanwhile restarts
+ * with its old program.
+ */
+public final class VersionStages {
+
+    private final OperationContext cluster;
+    private final RestartRules rules;
+    private final EtcdSource source;
+    private final List<NodeLayout> members;
+
+    /**
+     * @throws OperatorException if the cluster file does not say where etcd comes from; or if the cluster file
+     *     moves members, which {@link ClusterUp} does
+     */
+    public VersionStages(OperationContext cluster, RestartRules rules) {
+        cluster.cluster().requireSameTls();
+        this.cluster = cluster;
+        this.rules = rules;
+        this.source = new EtcdSource(cluster.spec().etcd(), cluster.tools());
+        this.members = cluster.current();
+        if (cluster.spec().etcd().source() instanceof EtcdSpec.Source.Present) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the cluster file of %s does not say where to get etcd %s"
+                            .formatted(
+                                    cluster.spec().name(), cluster.spec().etcd().version()),
+                    "set source under etcd in the cluster file to release, package or a path, then run this again");
+        }
+        requireInPlace(members);
+    }
+
+    /** Members that got new addresses or directories with the new version would not find each other or their data. */
+    private static void requireInPlace(List<NodeLayout> members) {
+        List<String> moving = members.stream()
+                .filter(layout -> layout.move().isPresent())
+                .map(layout -> layout.member().name())
+                .toList();
+        if (!moving.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the cluster file has new names, addresses, ports or directories for " + String.join(", ", moving),
+                    "run 'cluster up' first, which moves them, then run this again");
+        }
+    }
+
+    /** Downloads or unpacks the new version on this machine. */
+    public Stage fetchPrograms() {
+        return source.preparation(members.stream().map(NodeLayout::host).toList());
+    }
+
+    /** Puts the new etcd next to the running one, or downloads its packages. */
+    public Stage preparePrograms() {
+        return Stage.parallel(
+                members,
+                layout -> packages(layout)
+                        .map(download -> new PrepareProgram(new ChangePackage(download), download))
+                        .orElseGet(() ->
+                                new PrepareProgram(source.stepFor(layout), source.stepFor(layout, aside(layout)))));
+    }
+
+    private Step replaceProgram(NodeLayout layout) {
+        return packages(layout)
+                .<Step>map(ChangePackage::new)
+                .orElseGet(() -> new ReplaceProgram(
+                        layout.host(), aside(layout), layout.spec().etcd().program(), source.stepFor(layout)));
+    }
+
+    private static Optional<DownloadPackage> packages(NodeLayout layout) {
+        return layout.spec().etcd().source() instanceof EtcdSpec.Source.Package(List<String> names)
+                ? Optional.of(new DownloadPackage(layout.node(), names))
+                : Optional.empty();
+    }
+
+    /** The path of the new etcd until it replaces the old one. */
+    private static Path aside(NodeLayout layout) {
+        EtcdVersion version = layout.spec().etcd().version();
+        Path program = layout.spec().etcd().program();
+        return program.resolveSibling(program.getFileName() + "-" + version);
+    }
+
+    /** Gives each member its new program and the configuration for it, the leader last. */
+    public Stage switchMembers() {
+        ExpectedVotes expected = new ExpectedVotes(OperationContext.nodes(members), List.of());
+        return Stage.oneByOne(members, layout -> switchMember(layout, expected));
+    }
+
+    private Step switchMember(NodeLayout layout, ExpectedVotes expected) {
+        MemberSteps steps = MemberSteps.of(
+                layout,
+                replaceProgram(layout),
+                new CompareCertificates(layout, cluster.tools().clock()),
+                cluster.timestamp(),
+                cluster.home().isAdopted());
+        Node node = layout.node();
+        return new SwitchMember(
+                SwitchMember.TITLE,
+                node.name(),
+                List.of(steps.program(), steps.configuration(), steps.unit()),
+                new RestartMember(node, steps.causesButCertificates(), cluster.etcd(), expected, rules));
+    }
+
+    /** Installs etcdctl and etcdutl. */
+    public Stage installTools() {
+        List<Step> tools =
+                members.stream().map(source::toolsFor).flatMap(Optional::stream).toList();
+        return Stage.parallel(tools, tool -> tool);
+    }
+}

@@ -1,0 +1,136 @@
+package dev.quorate.change.step.certificate;
+
+import dev.quorate.adapter.remote.FileFacts;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.NewFile;
+import dev.quorate.base.files.Sha256;
+import dev.quorate.change.node.NodeFile;
+import dev.quorate.change.step.host.AccessDifference;
+import dev.quorate.change.step.host.OperatorFiles;
+import dev.quorate.change.step.host.PresentFiles;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies the certificates and keys of a member to its host, but none of other members. A preview also lists files that an
+ * earlier step will issue again, such as a shared certificate when a member is added.
+ */
+public final class DistributeCertificates extends InformedStep<PresentFiles> {
+
+    public static final String TITLE = "distribute certificates";
+
+    private final Host host;
+    private final List<NodeFile> files;
+    private final Supplier<Set<Path>> awaited;
+
+    private volatile boolean exposed;
+
+    public DistributeCertificates(Host host, List<NodeFile> files) {
+        this(host, files, Set::of);
+    }
+
+    /** @param awaited the files on the operator's machine that are still to be issued, or issued again */
+    public DistributeCertificates(Host host, List<NodeFile> files, Supplier<Set<Path>> awaited) {
+        this.host = host;
+        this.files = List.copyOf(files);
+        this.awaited = awaited;
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return host.name();
+    }
+
+    @Override
+    protected PresentFiles find() throws InterruptedException {
+        return PresentFiles.of(host, files.stream().map(NodeFile::target).toList());
+    }
+
+    @Override
+    protected StepState judge(PresentFiles present) {
+        if (!files.stream().allMatch(file -> Files.exists(file.source()))) {
+            return StepState.unknownUntil(IssueCertificates.TITLE, texts(files));
+        }
+        Set<Path> issued = awaited.get();
+        List<NodeFile> missing = missing(present);
+        List<NodeFile> different = files.stream()
+                .filter(file -> issued.contains(file.source()) || missing.contains(file))
+                .toList();
+        exposed = different.stream().anyMatch(file -> isExposed(file, present));
+        return different.isEmpty()
+                ? StepState.done()
+                : StepState.needed("certificates or keys are missing or different", differences(different, present));
+    }
+
+    @Override
+    public boolean exposesSecrets() {
+        return exposed;
+    }
+
+    private static boolean isExposed(NodeFile file, PresentFiles present) {
+        return AccessDifference.exposed(present.facts().get(file.target()), file.access());
+    }
+
+    /** The changes: exposed files first, then keys. */
+    private static List<Change> differences(List<NodeFile> different, PresentFiles present) {
+        return different.stream()
+                .sorted(Comparator.comparing((NodeFile file) -> !isExposed(file, present))
+                        .thenComparingInt(file -> file.access().mode()))
+                .map(file -> Change.file(file.target(), difference(file, present)))
+                .toList();
+    }
+
+    private static String difference(NodeFile file, PresentFiles present) {
+        String sum = Sha256.of(OperatorFiles.read(file.source()));
+        @Nullable FileFacts facts = present.facts().get(file.target());
+        if (facts != null && file.access().heldBy(facts)) {
+            return present.has(file.target(), sum)
+                    ? "will be replaced by the one issued again"
+                    : "is another, should be that of " + file.source().getFileName();
+        }
+        boolean other = facts != null && !present.has(file.target(), sum);
+        return AccessDifference.of(facts, file.access())
+                + (other ? " and that of " + file.source().getFileName() : "");
+    }
+
+    private static List<String> texts(List<NodeFile> files) {
+        return files.stream()
+                .map(file -> file.target() + " (" + file.access() + ")")
+                .toList();
+    }
+
+    private List<NodeFile> missing(PresentFiles present) {
+        return files.stream()
+                .filter(file ->
+                        !present.has(file.target(), file.access(), Sha256.of(OperatorFiles.read(file.source()))))
+                .toList();
+    }
+
+    @Override
+    protected void change(PresentFiles present) throws InterruptedException {
+        List<NewFile> different = new ArrayList<>();
+        for (NodeFile file : missing(present)) {
+            byte[] content = OperatorFiles.read(file.source());
+            if (present.has(file.target(), Sha256.of(content))) {
+                host.files().setAccess(file.target(), file.access());
+            } else {
+                different.add(new NewFile(file.target(), content, file.access()));
+            }
+        }
+        host.files().writeAll(different);
+    }
+}

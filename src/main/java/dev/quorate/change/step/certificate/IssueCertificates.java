@@ -1,0 +1,104 @@
+package dev.quorate.change.step.certificate;
+
+import dev.quorate.adapter.x509.AuthorityRequest;
+import dev.quorate.adapter.x509.CertificateAuthority;
+import dev.quorate.adapter.x509.CertificateRequest;
+import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.pki.StoreRequests;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Creates the cluster's CA and certificates on the operator's machine, if they are missing or do not match. If the CA's key
+ * is elsewhere, it creates certificate requests and waits until the signed certificates are imported.
+ */
+public record IssueCertificates(String cluster, PkiStore store, Signer signer, List<CertificateRequest> certificates)
+        implements Step {
+
+    public static final String TITLE = "issue certificates";
+
+    /**
+     * The CA that signs the certificates.
+     *
+     * @param made how to create the CA if there is none; empty if an existing one is imported
+     * @param passphrases the passphrase of its key, if that is encrypted
+     */
+    public record Signer(Optional<AuthorityRequest> made, PassphraseSource passphrases) {}
+
+    public IssueCertificates {
+        certificates = List.copyOf(certificates);
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return cluster;
+    }
+
+    @Override
+    public StepState inspect() {
+        List<CertificateRequest> missing = store.missing(certificates);
+        if (isElsewhere() && !missing.isEmpty()) {
+            return requested(missing);
+        }
+        List<String> changes = new ArrayList<>();
+        if (!store.hasAuthority()) {
+            signer.made().ifPresent(authority -> changes.add("certificate authority " + authority.subject()));
+        }
+        missing.stream()
+                .collect(Collectors.groupingBy(
+                        request -> request.profile().word(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(CertificateRequest::name, Collectors.joining(", "))))
+                .forEach((profile, names) -> changes.add(profile + " certificate " + names));
+        return changes.isEmpty() ? StepState.done() : StepState.needed("missing or not matching", changes);
+    }
+
+    private boolean isElsewhere() {
+        return store.hasAuthority() && !store.signsHere();
+    }
+
+    private StepState requested(List<CertificateRequest> missing) {
+        StoreRequests requests = new StoreRequests(store);
+        List<String> unasked = missing.stream()
+                .filter(request -> !requests.isOut(request))
+                .map(request -> "request for the " + request.profile().word() + " certificate " + request.name())
+                .toList();
+        if (!unasked.isEmpty()) {
+            return StepState.needed("the authority's key is elsewhere", unasked);
+        }
+        List<String> files = missing.stream()
+                .map(request -> requests.file(request.name()).toString())
+                .toList();
+        return StepState.blocked(
+                "the authority's key is elsewhere, and these must be signed there: " + String.join(", ", files),
+                "have them signed there, then import them with pki import FOLDER --directory " + store.directory());
+    }
+
+    @Override
+    public void apply() {
+        List<CertificateRequest> missing = store.missing(certificates);
+        if (isElsewhere()) {
+            StoreRequests requests = new StoreRequests(store);
+            missing.stream().filter(request -> !requests.isOut(request)).forEach(requests::create);
+            return;
+        }
+        store.issue(authority(), missing);
+    }
+
+    private CertificateAuthority authority() {
+        return signer.made()
+                .map(request -> store.ensureAuthority(request, signer.passphrases()))
+                .orElseGet(() -> store.authority(signer.passphrases()));
+    }
+}

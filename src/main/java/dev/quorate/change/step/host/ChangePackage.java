@@ -1,0 +1,38 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.change.binary.EtcdProgram;
+import dev.quorate.change.binary.InstalledEtcd;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+import java.util.Optional;
+
+/** Installs another version of the distribution's etcd. The member keeps running the old one until it is restarted. */
+public record ChangePackage(DownloadPackage download) implements Step {
+    @Override
+    public String title() {
+        return "install package";
+    }
+
+    @Override
+    public String target() {
+        return download.target();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        InstalledEtcd wanted = download.node().program();
+        if (EtcdProgram.versionAt(download.node().host(), wanted.etcd()).equals(Optional.of(wanted.version()))) {
+            return StepState.done();
+        }
+        String change =
+                "is replaced by installing %s %s".formatted(String.join(" ", download.packages()), wanted.version());
+        return StepState.needed("another version is installed", List.of(Change.file(wanted.etcd(), change)));
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        download.run("install");
+    }
+}

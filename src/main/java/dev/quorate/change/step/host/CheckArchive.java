@@ -1,0 +1,30 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+
+/** Compares the archive that etcd is installed from with its checksum, before anything is changed. */
+public record CheckArchive(UnpackArchive archive) implements CheckStep {
+
+    @Override
+    public String title() {
+        return "check archive";
+    }
+
+    @Override
+    public String target() {
+        return archive.target();
+    }
+
+    @Override
+    public boolean changes() {
+        return false;
+    }
+
+    /** Reports only what prevents unpacking. The archive is unpacked by a later step. */
+    @Override
+    public StepState inspect() throws InterruptedException {
+        StepState state = archive.inspect();
+        return state instanceof StepState.Blocked ? state : StepState.done();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.change.binary.EtcdProgram;
+import dev.quorate.change.binary.InstalledEtcd;
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import java.util.Optional;
+
+/** Checks that the host has the etcd that its member is to run. */
+public record CheckBinaries(Node node) implements CheckStep {
+
+    @Override
+    public String title() {
+        return "check binaries";
+    }
+
+    @Override
+    public String target() {
+        return node.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        InstalledEtcd wanted = node.program();
+        Optional<EtcdVersion> version = EtcdProgram.versionAt(node.host(), wanted.etcd());
+        if (version.isEmpty()) {
+            return StepState.blocked(
+                    "there is no etcd that runs at " + wanted.etcd(), "put etcd " + wanted.version() + " there");
+        }
+        if (!version.get().equals(wanted.version())) {
+            return StepState.blocked(
+                    "%s is etcd %s, not %s".formatted(wanted.etcd(), version.get(), wanted.version()),
+                    "put etcd " + wanted.version() + " there");
+        }
+        return StepState.done("etcd " + version.get() + " at " + wanted.etcd());
+    }
+}

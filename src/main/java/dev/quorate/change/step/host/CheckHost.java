@@ -1,0 +1,158 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.change.node.HostNeeds;
+import dev.quorate.change.node.Listeners;
+import dev.quorate.change.node.Listeners.Holder;
+import dev.quorate.change.node.MemberMove;
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Checks whether a host can run its member, and reports all problems at once. It changes nothing: the operator has to fix
+ * them.
+ *
+ * @param move how a known member changes its place; empty if it stays where it is
+ */
+public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) implements CheckStep {
+
+    /** Expects a known member where the cluster file has it. */
+    public CheckHost(Node node, HostNeeds needs) {
+        this(node, needs, Optional.empty());
+    }
+
+    @Override
+    public String title() {
+        return "check host";
+    }
+
+    @Override
+    public String target() {
+        return node.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        String kernel = node.host().facts().kernel();
+        if (!kernel.equals("Linux")) {
+            return StepState.blocked("only Linux hosts are supported; this one runs " + kernel, "use a Linux host");
+        }
+        HostFindings verdict = new HostFindings();
+        if (!needs.equals(HostNeeds.NONE)) {
+            verdict.judge(HostInspection.at(node.host(), needs), needs, node.name());
+        }
+        if (!verdict.clean()) {
+            return verdict.state("");
+        }
+        boolean running = node.status().alive();
+        judgeOwner(verdict, running);
+        judgeLeftovers(verdict);
+        judgeData(verdict);
+        if (!running) {
+            judgePorts(verdict);
+        }
+        return verdict.state(
+                running ? node.service() + " is running" : node.host().facts().system());
+    }
+
+    /**
+     * Reports the host of another member, to which a wrong address leads, or a second one. Its configuration would be
+     * overwritten, and the quorum may be lost. A member that stays where it is needs no such check.
+     */
+    private void judgeOwner(HostFindings verdict, boolean running) throws InterruptedException {
+        if (node.joined() ? move.isEmpty() : !running) {
+            return;
+        }
+        ConfiguredMember owner =
+                ConfiguredMember.at(move.map(MemberMove::former).orElse(node));
+        Optional<String> other = owner.name().filter(this::isOther);
+        if (other.isPresent()) {
+            verdict.fault(
+                    "it is the host of " + other.get(),
+                    "correct the address of %s in the cluster file; if %s has left that host, stop its service there"
+                            .formatted(node.name(), other.get()));
+        } else if (owner.token().filter(this::isForeign).isPresent()) {
+            verdict.fault(
+                    "it is the host of a member of another cluster",
+                    "correct the address of %s in the cluster file".formatted(node.name()));
+        }
+    }
+
+    /** Whether {@code name} is that of another member of the same cluster. */
+    private boolean isOther(String name) {
+        return !name.equals(node.name())
+                && node.settings().list(Setting.INITIAL_CLUSTER).stream()
+                        .anyMatch(entry -> entry.startsWith(name + "="));
+    }
+
+    /** Whether a member that is moved was configured with another token. Data under another token is reported for new ones. */
+    private boolean isForeign(String token) {
+        return move.flatMap(known -> known.former().settings().get(Setting.INITIAL_CLUSTER_TOKEN))
+                .filter(own -> !own.startsWith(token))
+                .isPresent();
+    }
+
+    private void judgePorts(HostFindings verdict) throws InterruptedException {
+        Listeners listeners = Listeners.of(node.host());
+        List<URI> taken = listenUrls().stream().filter(listeners::taken).toList();
+        if (!taken.isEmpty()) {
+            judgePorts(verdict, taken, listeners.holders(taken));
+        }
+    }
+
+    private static void judgePorts(HostFindings verdict, List<URI> taken, Set<Holder> holders) {
+        String where = taken.stream().map(URI::getAuthority).distinct().collect(Collectors.joining(" and "));
+        String who = holders.stream().map(Holder::toString).collect(Collectors.joining(" and "));
+        List<String> units =
+                holders.stream().flatMap(holder -> holder.unit().stream()).toList();
+        String stop = units.isEmpty() ? "stop it" : "'systemctl disable --now " + String.join(" ", units) + "'";
+        verdict.fault(
+                "another process listens on " + where + (who.isEmpty() ? "" : ": " + who),
+                (who.isEmpty() ? "find it with 'ss -ltnp' and stop it" : stop) + ", or choose another port");
+    }
+
+    private List<URI> listenUrls() {
+        List<URI> urls = new ArrayList<>();
+        for (Setting setting :
+                List.of(Setting.LISTEN_CLIENT_URLS, Setting.LISTEN_PEER_URLS, Setting.LISTEN_METRICS_URLS)) {
+            node.settings().list(setting).forEach(url -> urls.add(URI.create(url)));
+        }
+        return urls;
+    }
+
+    /** Reports data created under another token, or none: etcd would ignore its new cluster settings (etcd issue 11442). */
+    private void judgeLeftovers(HostFindings verdict) throws InterruptedException {
+        if (needs.token().isEmpty()
+                || node.joined()
+                || Leftovers.of(node, needs.token()).isEmpty()) {
+            return;
+        }
+        verdict.fault(
+                "%s holds the data of another etcd".formatted(node.dataDirectory()),
+                "add --park to move it aside, or move it away yourself");
+    }
+
+    /**
+     * Reports a known member without data: started empty, it would have lost what it acknowledged (etcd issues 13509, 10254).
+     */
+    private void judgeData(HostFindings verdict) throws InterruptedException {
+        List<Path> data = move.map(MemberMove::data).orElse(List.of(node.data()));
+        if (!node.joined() || !node.host().files().stats(data).isEmpty()) {
+            return;
+        }
+        verdict.fault(
+                "%s is a member already, and %s has no data of it".formatted(node.name(), node.dataDirectory()),
+                "if data-directory was changed in the cluster file, change it back and run 'cluster up', then change it"
+                        + " again; to use another host, change the address back and run 'cluster migrate NAME=ADDRESS';"
+                        + " if the member's data is lost, run 'member replace NAME'; if the data of all members is lost,"
+                        + " run 'cluster down'");
+    }
+}

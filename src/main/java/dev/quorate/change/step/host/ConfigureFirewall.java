@@ -1,0 +1,69 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.change.node.Firewall;
+import dev.quorate.change.node.FirewallRule;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Adds the firewall rules that a member needs, and leaves all other rules alone. A firewall that is off stays off, and an
+ * active one is never reloaded: either could lock out the operator, whose SSH access may depend on a rule that was never
+ * saved.
+ */
+public record ConfigureFirewall(Firewall firewall, List<FirewallRule> rules) implements Step {
+
+    public ConfigureFirewall {
+        rules = List.copyOf(rules);
+    }
+
+    @Override
+    public String title() {
+        return "configure firewall";
+    }
+
+    @Override
+    public String target() {
+        return firewall.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        if (!firewall.isThere()) {
+            return StepState.blocked(
+                    "there is no " + firewall.program(), "install it, or choose another firewall in the cluster file");
+        }
+        List<ShellCommand> missing = missing();
+        if (!missing.isEmpty()) {
+            return StepState.needed(
+                    "rules are missing",
+                    missing.stream().map(ShellCommand::toString).toList());
+        }
+        return firewall.isOn()
+                ? StepState.done()
+                : StepState.done(
+                        "",
+                        List.of(firewall.program() + " is off, so nothing is blocked; turn it on after allowing SSH"));
+    }
+
+    private List<ShellCommand> missing() throws InterruptedException {
+        List<ShellCommand> commands = new ArrayList<>();
+        for (Firewall.Rules present : firewall.rules()) {
+            for (FirewallRule rule : rules) {
+                if (!present.allows(rule)) {
+                    commands.add(present.add(rule));
+                }
+            }
+        }
+        return commands;
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        for (ShellCommand command : missing()) {
+            firewall.host().run(command).orThrow();
+        }
+    }
+}

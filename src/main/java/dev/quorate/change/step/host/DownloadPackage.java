@@ -1,0 +1,67 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Downloads the packages of the member's version of etcd on its host, where the package manager verifies them. */
+public record DownloadPackage(Node node, List<String> packages) implements Step {
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final ShellScript CHANGE = ShellScript.file("change-packages", "change the version of the packages");
+
+    public DownloadPackage {
+        packages = List.copyOf(packages);
+    }
+
+    @Override
+    public String title() {
+        return "download package";
+    }
+
+    @Override
+    public String target() {
+        return node.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        return node.host()
+                        .run(CHANGE.reads(arguments("downloaded")).within(LIMIT))
+                        .succeeded()
+                ? StepState.done()
+                : StepState.needed(
+                        "not downloaded yet",
+                        List.of("download %s %s"
+                                .formatted(
+                                        String.join(" ", packages),
+                                        node.program().version())));
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        run("download");
+    }
+
+    /** Runs the package manager: {@code download} or {@code install}. */
+    void run(String action) throws InterruptedException {
+        CommandResult result = node.host().run(CHANGE.changes(arguments(action)).within(LIMIT));
+        if (!result.succeeded()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    InstallPackage.lastLines(result.errorText().strip()),
+                    "choose a version that the hosts can install; or set \"source: release\" and \"directory: /usr/local/bin\" under etcd in the cluster file and run 'cluster up'");
+        }
+    }
+
+    private Object[] arguments(String action) {
+        return Stream.concat(Stream.of(action, node.program().version().toString()), packages.stream())
+                .toArray();
+    }
+}

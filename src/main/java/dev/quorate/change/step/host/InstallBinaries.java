@@ -1,0 +1,192 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.binary.EtcdProgram;
+import dev.quorate.change.binary.PackedProgram;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeProgram;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * Copies etcd, or tools for it, from the operator's machine to the host of a member. Files it has copied itself are
+ * recognised by inode, size and times, because a host takes longer to hash them again than to receive them.
+ */
+public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
+
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    private static final ShellScript RECEIVE = ShellScript.file("receive-program", "put a program there");
+
+    private static final ShellScript IDENTITY =
+            new ShellScript("look at the programs", "stat -c '%n %i %s %y %z' -- \"$@\"");
+
+    private final String title;
+    private final Node node;
+    private final List<NodeProgram> programs;
+    private final Map<NodeProgram, String> arrived = new ConcurrentHashMap<>();
+
+    private InstallBinaries(String title, Node node, List<NodeProgram> programs) {
+        this.title = title;
+        this.node = node;
+        this.programs = List.copyOf(programs);
+    }
+
+    /** @param programs including the member's etcd */
+    public static Step of(Node node, List<NodeProgram> programs) {
+        return of("install binaries", node, programs);
+    }
+
+    /** @param programs programs that a member does not need to run */
+    public static Step ofTools(Node node, List<NodeProgram> programs) {
+        return of("install tools", node, programs);
+    }
+
+    private static Step of(String title, Node node, List<NodeProgram> programs) {
+        return node.host().root().getParent() == null
+                ? new InstallBinaries(title, node, programs)
+                : new LinkBinaries(title, node, programs);
+    }
+
+    @Override
+    public String title() {
+        return title;
+    }
+
+    @Override
+    public String target() {
+        return node.host().name();
+    }
+
+    /** The programs that are missing or different; empty if one of the programs cannot be installed. */
+    @Override
+    protected List<NodeProgram> find() throws InterruptedException {
+        return lack().isPresent() ? List.of() : missing();
+    }
+
+    @Override
+    protected StepState judge(List<NodeProgram> missing) throws InterruptedException {
+        Optional<StepState> lack = lack();
+        if (lack.isPresent()) {
+            return lack.get();
+        }
+        List<Change> changes = missing.stream()
+                .map(program -> Change.file(program.target(), "(" + program.access() + ")"))
+                .toList();
+        if (!changes.isEmpty()) {
+            return StepState.needed("programs are missing or different", changes);
+        }
+        return theRightOne(node, programs);
+    }
+
+    /** The reason why a program cannot be installed, if there is one. */
+    private Optional<StepState> lack() throws InterruptedException {
+        String architecture = node.host().facts().releaseArchitecture();
+        for (NodeProgram program : programs) {
+            PackedProgram source = program.source().of(architecture);
+            if (!Files.exists(source.file())) {
+                return Optional.of(StepState.unknownUntil(FetchBinaries.TITLE));
+            }
+            if (!source.architecture().equals(Optional.of(architecture))) {
+                return Optional.of(StepState.blocked(
+                        "%s is made for %s, and the host is %s"
+                                .formatted(source.file(), source.architecture().orElse("something else"), architecture),
+                        "give a program made for " + architecture));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the member's etcd, if it is one of {@code programs}, is the version it should be. */
+    static StepState theRightOne(Node node, List<NodeProgram> programs) throws InterruptedException {
+        if (programs.stream()
+                .noneMatch(each -> each.target().equals(node.program().etcd()))) {
+            return StepState.done();
+        }
+        EtcdVersion wanted = node.program().version();
+        Optional<EtcdVersion> version =
+                EtcdProgram.versionAt(node.host(), node.program().etcd());
+        if (version.equals(Optional.of(wanted))) {
+            return StepState.done("etcd " + wanted + " at " + node.program().etcd());
+        }
+        return StepState.blocked(
+                "%s is %s, not etcd %s"
+                        .formatted(
+                                node.program().etcd(),
+                                version.map(found -> "etcd " + found).orElse("no etcd that runs"),
+                                wanted),
+                "give the version of the binaries in the cluster file, or other binaries");
+    }
+
+    private List<NodeProgram> missing() throws InterruptedException {
+        Set<NodeProgram> untouched = untouched();
+        String architecture = node.host().facts().releaseArchitecture();
+        List<NodeProgram> others =
+                programs.stream().filter(each -> !untouched.contains(each)).toList();
+        PresentFiles present = PresentFiles.of(
+                node.host(), others.stream().map(NodeProgram::target).toList());
+        return others.stream()
+                .filter(program -> !present.has(
+                        program.target(),
+                        program.access(),
+                        program.source().of(architecture).sha256()))
+                .toList();
+    }
+
+    /** The programs that have not changed since they were copied. */
+    private Set<NodeProgram> untouched() throws InterruptedException {
+        if (arrived.isEmpty()) {
+            return Set.of();
+        }
+        Set<String> present = node.host().run(look()).text().lines().collect(Collectors.toSet());
+        return arrived.keySet().stream()
+                .filter(program -> present.contains(arrived.get(program)))
+                .collect(Collectors.toSet());
+    }
+
+    private ShellCommand look() {
+        Object[] targets = arrived.keySet().stream().map(NodeProgram::target).toArray();
+        return IDENTITY.reads(targets);
+    }
+
+    @Override
+    protected void change(List<NodeProgram> missing) throws InterruptedException {
+        String architecture = node.host().facts().releaseArchitecture();
+        for (NodeProgram program : missing) {
+            CommandResult result =
+                    node.host().run(receive(program, program.source().of(architecture)));
+            if (!result.succeeded()) {
+                throw OperatorException.of(
+                        ExitCode.IO,
+                        "cannot put %s there: %s"
+                                .formatted(program.target(), result.errorText().strip()));
+            }
+            arrived.put(program, result.text().strip());
+        }
+    }
+
+    static ShellCommand receive(NodeProgram program, PackedProgram source) {
+        return RECEIVE.changes(
+                        program.target(),
+                        source.sha256(),
+                        program.access().octal(),
+                        program.access().owner().map(String::valueOf).orElse(""))
+                .withInput(source.packed())
+                .within(LIMIT);
+    }
+}

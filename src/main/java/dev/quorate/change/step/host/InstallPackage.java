@@ -1,0 +1,101 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.binary.EtcdProgram;
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Installs the distribution's etcd package. Such a package starts an etcd of its own as soon as it is installed, so the unit
+ * is masked meanwhile, until the next boot at most.
+ */
+public record InstallPackage(Node node, List<String> packages) implements Step {
+
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Path MASK = Path.of("/run/systemd/system/etcd.service");
+
+    private static final ShellScript INSTALL = ShellScript.file("install-packages", "install the packages");
+
+    public InstallPackage {
+        packages = List.copyOf(packages);
+    }
+
+    @Override
+    public String title() {
+        return "install package";
+    }
+
+    @Override
+    public String target() {
+        return node.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        Path etcd = node.program().etcd();
+        EtcdVersion wanted = node.program().version();
+        Optional<EtcdVersion> version = EtcdProgram.versionAt(node.host(), etcd);
+        if (version.isEmpty()) {
+            return StepState.needed(
+                    "there is no " + etcd,
+                    List.of(mask().toString(), "install " + String.join(" ", packages), unmask().toString()));
+        }
+        if (!version.get().equals(wanted)) {
+            return StepState.blocked(
+                    "%s is etcd %s, not %s".formatted(etcd, version.get(), wanted),
+                    "give that version in the cluster file, or install from a release");
+        }
+        if (node.host().files().stat(MASK).isPresent()) {
+            return StepState.needed("a mask is left", List.of(unmask().toString()));
+        }
+        return StepState.done("etcd " + wanted + " at " + etcd);
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        if (EtcdProgram.versionAt(node.host(), node.program().etcd()).isEmpty()) {
+            node.host().run(mask()).orThrow();
+            install();
+        }
+        node.host().run(unmask()).orThrow();
+    }
+
+    private void install() throws InterruptedException {
+        CommandResult result = node.host().run(installation());
+        if (!result.succeeded()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "cannot install %s: %s"
+                            .formatted(
+                                    String.join(" ", packages),
+                                    lastLines(result.errorText().strip())));
+        }
+    }
+
+    static String lastLines(String text) {
+        List<String> lines = text.lines().toList();
+        return String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size()));
+    }
+
+    ShellCommand installation() {
+        return INSTALL.changes(packages.toArray()).within(LIMIT);
+    }
+
+    private static ShellCommand mask() {
+        return ShellCommand.changes("systemctl", "mask", "--runtime", "etcd.service");
+    }
+
+    private static ShellCommand unmask() {
+        return ShellCommand.changes("systemctl", "unmask", "--runtime", "etcd.service");
+    }
+}

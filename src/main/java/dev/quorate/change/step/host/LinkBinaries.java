@@ -1,0 +1,72 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeProgram;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Gives a member that is a process of this machine its own etcd program, as a hard link if the file system allows it, else as
+ * a copy. So each member can be upgraded on its own, as on real hosts.
+ */
+record LinkBinaries(String title, Node node, List<NodeProgram> programs) implements Step {
+
+    LinkBinaries {
+        programs = List.copyOf(programs);
+    }
+
+    @Override
+    public String target() {
+        return node.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        List<Change> changes = new ArrayList<>();
+        for (NodeProgram program : programs) {
+            Path source = source(program);
+            if (!Files.exists(source)) {
+                return StepState.unknownUntil(FetchBinaries.TITLE);
+            }
+            if (!isSame(source, program.target())) {
+                changes.add(Change.file(program.target(), "(" + program.access() + ")"));
+            }
+        }
+        return changes.isEmpty()
+                ? InstallBinaries.theRightOne(node, programs)
+                : StepState.needed("programs are missing or different", changes);
+    }
+
+    private Path source(NodeProgram program) throws InterruptedException {
+        return program.source().of(node.host().facts().releaseArchitecture()).file();
+    }
+
+    private static boolean isSame(Path source, Path target) {
+        try {
+            return Files.exists(target) && Files.mismatch(source, target) < 0;
+        } catch (IOException e) {
+            throw new OperatorException(
+                    Failure.of(ExitCode.IO, "cannot compare %s with %s: %s".formatted(target, source, e.getMessage())),
+                    e);
+        }
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        for (NodeProgram program : programs) {
+            Path source = source(program);
+            if (!isSame(source, program.target())) {
+                node.host().files().link(source, program.target());
+            }
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.FileFacts;
+import dev.quorate.adapter.remote.Host;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The metadata and SHA-256 of files on a host, read with two commands for any number of files. */
+public record PresentFiles(Map<Path, FileFacts> facts, Map<Path, String> sums) {
+
+    public static PresentFiles of(Host host, List<Path> paths) throws InterruptedException {
+        Map<Path, FileFacts> facts = host.files().stats(paths);
+        List<Path> files =
+                paths.stream().filter(path -> isFile(facts.get(path))).toList();
+        return new PresentFiles(facts, host.files().sha256s(files));
+    }
+
+    private static boolean isFile(@Nullable FileFacts facts) {
+        return facts != null && facts.isFile();
+    }
+
+    /** Whether the file at {@code path} has this content. */
+    public boolean has(Path path, String sha256) {
+        return sha256.equals(sums.get(path));
+    }
+
+    /** Whether the file at {@code path} has this content and this access. */
+    public boolean has(Path path, FileAccess access, String sha256) {
+        FileFacts present = facts.get(path);
+        return present != null && access.heldBy(present) && sha256.equals(sums.get(path));
+    }
+}

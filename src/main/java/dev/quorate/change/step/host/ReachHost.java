@@ -1,0 +1,46 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import java.time.Duration;
+
+/** Checks whether a host runs commands at all, as the user that makes the changes. Gives up soon on a host that hangs. */
+public record ReachHost(Host host) implements CheckStep {
+
+    /** Connecting has a limit of its own. */
+    private static final Duration LIMIT = Duration.ofSeconds(15);
+
+    static final ShellCommand COMMAND = ShellCommand.reads("true").within(LIMIT);
+
+    @Override
+    public String title() {
+        return "connect to host";
+    }
+
+    @Override
+    public String target() {
+        return host.name();
+    }
+
+    @Override
+    public boolean changes() {
+        return false;
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        CommandResult result = host.run(COMMAND);
+        if (!result.succeeded()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_CONNECTION,
+                    "no command runs on %s: 'true' ended with status %d".formatted(host.name(), result.status()),
+                    "look at the shell and the limits of the user who logs in");
+        }
+        return StepState.done("it runs commands");
+    }
+}

@@ -1,0 +1,65 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.change.node.Firewall;
+import dev.quorate.change.node.FirewallRule;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Removes the firewall rules that were added for a member. */
+public record RemoveFirewallRules(Firewall firewall, List<FirewallRule> rules) implements Step {
+
+    public RemoveFirewallRules {
+        rules = List.copyOf(rules);
+    }
+
+    @Override
+    public String title() {
+        return "remove firewall rules";
+    }
+
+    @Override
+    public String target() {
+        return firewall.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        List<String> left = left().stream().map(ShellCommand::toString).toList();
+        return left.isEmpty() ? StepState.done("none", warnings()) : StepState.needed("they are there", left);
+    }
+
+    /** A rule in another spelling may open other ports too, and is left to the operator. */
+    private List<String> warnings() throws InterruptedException {
+        List<Firewall.Rules> present = firewall.isThere() ? firewall.rules() : List.of();
+        return rules.stream()
+                .filter(rule -> present.stream().anyMatch(each -> each.allows(rule)))
+                .map(rule -> "a rule that quorate did not write still opens port %d to %s: delete it with %s"
+                        .formatted(rule.port(), rule.source(), firewall.program()))
+                .toList();
+    }
+
+    private List<ShellCommand> left() throws InterruptedException {
+        List<ShellCommand> commands = new ArrayList<>();
+        if (!firewall.isThere()) {
+            return commands;
+        }
+        for (Firewall.Rules present : firewall.rules()) {
+            for (FirewallRule rule : rules) {
+                if (present.has(rule)) {
+                    commands.add(present.delete(rule));
+                }
+            }
+        }
+        return commands;
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        for (ShellCommand command : left()) {
+            firewall.host().run(command).orThrow();
+        }
+    }
+}

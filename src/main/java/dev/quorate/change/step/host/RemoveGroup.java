@@ -1,0 +1,80 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Removes the group that may read a client's key, if a plan created it and nobody else belongs to it. */
+public final class RemoveGroup extends InformedStep<Map<String, String>> {
+
+    private static final ShellScript LOOK = ShellScript.file("group-use", "look for a group");
+
+    private final Host host;
+    private final String group;
+    private final List<String> users;
+
+    /** @param users the users that were added to it */
+    public RemoveGroup(Host host, String group, List<String> users) {
+        this.host = host;
+        this.group = group;
+        this.users = List.copyOf(users);
+    }
+
+    @Override
+    public String title() {
+        return "remove group";
+    }
+
+    @Override
+    public String target() {
+        return host.name();
+    }
+
+    @Override
+    protected Map<String, String> find() throws InterruptedException {
+        Map<String, String> found = new HashMap<>();
+        host.run(look()).orThrow().text().lines().forEach(line -> {
+            String[] parts = line.strip().split(" ", 2);
+            found.put(parts[0], parts.length > 1 ? parts[1] : "");
+        });
+        return found;
+    }
+
+    @Override
+    protected StepState judge(Map<String, String> found) {
+        if (found.isEmpty()) {
+            return StepState.done("no group " + group);
+        }
+        if (!found.getOrDefault("mark", "").equals(AdmitUsers.MARK)) {
+            return StepState.done(group + " was there before and stays");
+        }
+        List<String> others =
+                new ArrayList<>(List.of(found.getOrDefault("members", "").split(",")));
+        others.addAll(List.of(found.getOrDefault("primary", ""), found.getOrDefault("file", "")));
+        others.removeAll(users);
+        others.removeIf(String::isEmpty);
+        if (!others.isEmpty()) {
+            return StepState.done("%s stays, as %s belongs to it".formatted(group, others.getFirst()));
+        }
+        return StepState.needed(group + " is there", List.of(removal().toString()));
+    }
+
+    @Override
+    protected void change(Map<String, String> found) throws InterruptedException {
+        host.run(removal()).orThrow();
+    }
+
+    ShellCommand look() {
+        return LOOK.reads(group);
+    }
+
+    private ShellCommand removal() {
+        return ShellCommand.changes("groupdel", group);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ServiceSpec.Account;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Removes the system user of a member and its group, if a plan created the user. Files that it still owns are given to root
+ * first: otherwise the next account with the same id would own them.
+ *
+ * @param places the paths of the member's files. They, and the files that were moved aside next to them, are searched for
+ *     files of the user
+ */
+public record RemoveUser(Host host, Account account, List<Path> places) implements Step {
+
+    private static final ShellScript LOOK = ShellScript.file("parked-files-of-user", "look for files of a user");
+
+    private static final ShellScript GIVE =
+            ShellScript.file("give-parked-files-to-root", "give files of a user to root");
+
+    public RemoveUser {
+        places = List.copyOf(places);
+    }
+
+    @Override
+    public String title() {
+        return "remove user";
+    }
+
+    @Override
+    public String target() {
+        return host.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        CommandResult entry = host.run(ShellCommand.reads("getent", "passwd", account.user()));
+        if (!entry.succeeded()) {
+            return StepState.done("no user " + account.user());
+        }
+        if (!entry.text().contains(":" + CreateUser.MARK + ":")) {
+            return StepState.done(account.user() + " was there before and stays");
+        }
+        List<String> changes = new ArrayList<>();
+        host.run(look()).orThrow().text().lines().forEach(parked -> changes.add("chown -R root:root " + parked));
+        changes.add(removal().toString());
+        return StepState.needed(account.user() + " is there", changes);
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        host.run(giving()).orThrow();
+        host.run(removal()).orThrow();
+        if (host.run(ShellCommand.reads("getent", "group", account.group())).succeeded()) {
+            host.run(ShellCommand.changes("groupdel", account.group())).orThrow();
+        }
+    }
+
+    ShellCommand look() {
+        return LOOK.reads(words());
+    }
+
+    ShellCommand giving() {
+        return GIVE.changes(words());
+    }
+
+    private Object[] words() {
+        List<Object> words = new ArrayList<>(List.of(account.user()));
+        words.addAll(places);
+        return words.toArray();
+    }
+
+    private ShellCommand removal() {
+        return ShellCommand.changes("userdel", account.user());
+    }
+}

@@ -1,0 +1,100 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.PresentFile;
+import dev.quorate.change.node.TextDifference;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.RenderedFile;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The wanted content and access of a text file on a host, compared with the existing file.
+ *
+ * @param joined whether its member already belongs to the cluster: from then on, etcd ignores the initial cluster, its state
+ *     and its token
+ * @param meaning decides whether a file with a different text has the same meaning; if so, the file is left unchanged,
+ *     whoever owns it
+ */
+public record WantedFile(Host host, RenderedFile wanted, boolean joined, ContentComparison meaning) {
+
+    /** The settings of the initial cluster, in every form of configuration. */
+    private static final Pattern BEGINNING = Pattern.compile(
+            "(?m)^(.*(?:initial-cluster(?:-state|-token)?[:=]|INITIAL_CLUSTER(?:_STATE|_TOKEN)?=|CLUSTER_(?:NODES|TOKEN)=)).*?("
+                    + " \\\\)?$");
+
+    private static final Pattern STATE =
+            Pattern.compile("((?:initial-cluster-state[:=] ?|INITIAL_CLUSTER_STATE=)\"?)(?:new|existing)");
+
+    WantedFile(Host host, RenderedFile wanted) {
+        this(host, wanted, false);
+    }
+
+    WantedFile(Host host, RenderedFile wanted, boolean joined) {
+        this(host, wanted, joined, ContentComparison.LITERAL);
+    }
+
+    StepState inspect() throws InterruptedException {
+        return judge(find());
+    }
+
+    public Optional<PresentFile> find() throws InterruptedException {
+        return host.files().present(wanted.path());
+    }
+
+    public StepState judge(Optional<PresentFile> found) throws InterruptedException {
+        if (found.isEmpty()) {
+            return StepState.needed(wanted.path() + " is missing", TextDifference.of("", wanted.content()));
+        }
+        String present = text(found.get());
+        if (!says(present)) {
+            if (meaning.holds(host)) {
+                return StepState.done("says the same in other words");
+            }
+            return StepState.needed(wanted.path() + " is different", TextDifference.of(present, withStateOf(present)));
+        }
+        if (!wanted.access().heldBy(found.get().facts())) {
+            return StepState.needed(
+                    wanted.path() + " " + AccessDifference.of(found.get().facts(), wanted.access()));
+        }
+        return StepState.done();
+    }
+
+    private static String text(PresentFile file) {
+        return new String(file.content(), StandardCharsets.UTF_8);
+    }
+
+    private boolean says(String text) {
+        return comparable(text).equals(comparable(wanted.content()));
+    }
+
+    private String comparable(String text) {
+        return joined ? BEGINNING.matcher(text).replaceAll("$1$2") : text;
+    }
+
+    /**
+     * Keeps the state {@code existing} of a member that joined: if it is started empty by mistake, it must not create a
+     * cluster of its own.
+     */
+    private String withStateOf(String present) {
+        Matcher state = STATE.matcher(present);
+        boolean keep = joined && state.find() && state.group().endsWith("existing");
+        return keep ? STATE.matcher(wanted.content()).replaceAll("$1existing") : wanted.content();
+    }
+
+    /**
+     * Does not write the content again if only the access is wrong, because the modification time shows when the content
+     * changed.
+     */
+    public void write(Optional<PresentFile> found) throws InterruptedException {
+        String present = found.map(WantedFile::text).orElse("");
+        if (found.isPresent() && says(present)) {
+            host.files().setAccess(wanted.path(), wanted.access());
+            return;
+        }
+        byte[] content = withStateOf(present).getBytes(StandardCharsets.UTF_8);
+        host.files().write(wanted.path(), content, wanted.access());
+    }
+}

@@ -1,0 +1,143 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.etcd.PeerUrls;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Adds a member to a running cluster. If its etcd supports learners (3.4 and newer), it joins as a learner, which has no vote
+ * until it has caught up. A member that was added but has not started is recognised by its peer URLs, so that it is never
+ * added twice.
+ *
+ * @param parked whether an earlier step moves the data of a former member aside
+ */
+public record AddMember(JoiningMember newcomer, RunningCluster cluster, boolean parked) implements Step {
+
+    public static final String TITLE = "add member";
+
+    public AddMember(JoiningMember newcomer, RunningCluster cluster) {
+        this(newcomer, cluster, false);
+    }
+
+    /** The same step, to follow one that moves the data of a former member aside. */
+    public AddMember afterParking() {
+        return new AddMember(newcomer, cluster, true);
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return newcomer.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                    ? judge(state)
+                    : StepState.unknownUntil(AwaitHealthy.TITLE);
+        }
+    }
+
+    private StepState judge(ClusterState state) throws InterruptedException {
+        List<Member> members = state.members().stream().map(MemberState::member).toList();
+        Optional<Member> known = newcomer.among(members);
+        if (known.isPresent()) {
+            return judge(known.get());
+        }
+        if (hasData() && parked) {
+            return StepState.unknownUntil(ParkFormerData.TITLE);
+        }
+        if (hasData()) {
+            return StepState.blocked(
+                    "%s holds data of a member that left %s"
+                            .formatted(newcomer.node().dataDirectory(), cluster.name()),
+                    "move it aside: cluster down --member " + newcomer.name());
+        }
+        Optional<Member> learner = members.stream().filter(Member::learner).findFirst();
+        if (newcomer.learns() && learner.isPresent()) {
+            return anotherLearns(learner.get());
+        }
+        return judge(state.votes());
+    }
+
+    private boolean hasData() throws InterruptedException {
+        return newcomer.node().host().files().stat(newcomer.node().data()).isPresent();
+    }
+
+    private StepState judge(Member known) throws InterruptedException {
+        if (!newcomer.hasUrlsOf(known)) {
+            return StepState.blocked(
+                    "%s is a member already, and its peers expect it at %s"
+                            .formatted(newcomer.name(), String.join(",", known.peerUrls())),
+                    "use another name, or remove the existing one first: member remove " + newcomer.name());
+        }
+        if (known.started() && !hasData()) {
+            return StepState.blocked(
+                    "%s is a member already, and its data is gone".formatted(newcomer.name()),
+                    "remove it first: member remove " + newcomer.name());
+        }
+        return StepState.done(known.started() ? "it is a member" : "it was added and has not started yet");
+    }
+
+    private static StepState anotherLearns(Member learner) {
+        return StepState.blocked(
+                "%s is still a learner, and etcd takes one at a time"
+                        .formatted(learner.started() ? learner.name() : "member " + learner.hexId()),
+                "promote or remove it: member promote or member remove "
+                        + (learner.started() ? learner.name() : learner.hexId()));
+    }
+
+    private StepState judge(Quorum now) {
+        Quorum next = newcomer.learns() ? now : now.afterAddingVoter();
+        boolean founding = now.voters() == 1;
+        if (!now.present() || (!next.present() && !founding)) {
+            return StepState.blocked(
+                    "of %d voters %d are healthy, and %d must be to add one"
+                            .formatted(now.voters(), now.healthy(), next.needed()),
+                    "repair the unhealthy members first (see status)");
+        }
+        Quorum then = new Quorum(now.voters() + 1, now.voters() + 1);
+        String why = "voters now: %d of %d healthy, %d needed; with it %d, %d needed, %d may fail"
+                .formatted(
+                        now.healthy(),
+                        now.voters(),
+                        now.needed(),
+                        then.voters(),
+                        then.needed(),
+                        then.toleranceAtBest());
+        return StepState.needed(why, List.of(command()));
+    }
+
+    private String command() {
+        String urls = String.join(",", newcomer.peerUrls());
+        return "member add %s --peer-urls=%s%s".formatted(newcomer.name(), urls, newcomer.learns() ? " --learner" : "");
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        PeerUrls urls = PeerUrls.of(newcomer.peerUrls());
+        try (EtcdClient client = cluster.connect()) {
+            cluster.change(client, () -> {
+                if (newcomer.among(client.membership().list(true).members()).isEmpty()) {
+                    client.membership().add(urls, newcomer.learns());
+                }
+            });
+            cluster.awaitKnown(client, members -> newcomer.among(members).isPresent());
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.node.LogReason;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.Metrics;
+import java.util.List;
+import java.util.Optional;
+
+/** Waits until every member answers and knows the same leader. */
+public record AwaitHealthy(
+        String cluster, List<Node> nodes, EtcdClientFactory clients, EtcdSettings settings, Polling patience)
+        implements Step {
+
+    public static final String TITLE = "wait until healthy";
+
+    private static final String HAS_LEADER = "etcd_server_has_leader";
+
+    public AwaitHealthy {
+        nodes = List.copyOf(nodes);
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return cluster;
+    }
+
+    @Override
+    public boolean changes() {
+        return false;
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        List<State> states = Node.states(nodes);
+        if (states.contains(State.DEAD)) {
+            return StepState.needed(nodes.get(states.indexOf(State.DEAD)).name() + " has ended");
+        }
+        if (!states.stream().allMatch(State.RUNNING::equals)) {
+            return StepState.unknownUntil("start member");
+        }
+        try (EtcdClient client = clients.connect(settings)) {
+            return complaint(client).map(StepState::needed).orElseGet(StepState::done);
+        }
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        try (EtcdClient client = clients.connect(settings)) {
+            if (!patience.until(new Watching(client))) {
+                throw OperatorException.of(
+                        ExitCode.BAD_CONNECTION,
+                        "not healthy within %d s: %s"
+                                .formatted(
+                                        patience.limit().toSeconds(),
+                                        complaint(client).orElse("it has just become so")));
+            }
+        }
+    }
+
+    /**
+     * Asks the members each time, but their hosts only every few times. Hosts must be asked because a process that has ended
+     * will never answer, but not too often, because they may be busy with an election.
+     */
+    private final class Watching implements Polling.Condition {
+
+        private static final int LOOKS_PER_HOST = 5;
+
+        private final EtcdClient client;
+        private int looks;
+
+        Watching(EtcdClient client) {
+            this.client = client;
+        }
+
+        @Override
+        public boolean holds() throws InterruptedException {
+            if (complaint(client).isEmpty()) {
+                return true;
+            }
+            looks++;
+            if (looks % LOOKS_PER_HOST == 0) {
+                requireAllAlive();
+            }
+            return false;
+        }
+    }
+
+    /** Fails if a process has ended, with the reason from its log. */
+    private void requireAllAlive() throws InterruptedException {
+        List<State> states = Node.states(nodes);
+        for (int index = 0; index < nodes.size(); index++) {
+            if (states.get(index) == State.STOPPED || states.get(index) == State.DEAD) {
+                Node ended = nodes.get(index);
+                throw OperatorException.of(ExitCode.ERROR, ended.name() + " has ended: " + LogReason.of(ended));
+            }
+        }
+    }
+
+    /** The first reason found why the cluster is not healthy; empty if it is. */
+    private Optional<String> complaint(EtcdClient client) throws InterruptedException {
+        long leader = 0;
+        for (Endpoint endpoint : client.endpoints()) {
+            try {
+                long known = client.maintenance().status(endpoint).leader();
+                if (known == 0 || (leader != 0 && leader != known)) {
+                    return Optional.of("no leader that all members know, says " + endpoint);
+                }
+                leader = known;
+            } catch (OperatorException e) {
+                if (e.failure().refusal().isAboutLogin() && hasLeader(client, endpoint)) {
+                    continue;
+                }
+                return serveElsewhere(client)
+                        ? Optional.empty()
+                        : Optional.of(e.failure().what());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** By its metrics, which need no login: restored data can have users whose passwords are not known here. */
+    private static boolean hasLeader(EtcdClient client, Endpoint endpoint) {
+        try {
+            return Metrics.parse(client.metrics(endpoint), List.of(HAS_LEADER))
+                            .value(HAS_LEADER)
+                            .orElse(0.0)
+                    > 0;
+        } catch (OperatorException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Whether all members are healthy at the URLs they advertise. A member whose port was changed by hand uses that port
+     * until it is restarted with the one of the cluster file.
+     */
+    private boolean serveElsewhere(EtcdClient client) throws InterruptedException {
+        return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                && nodes.stream().allMatch(node -> healthy(state, node.name()));
+    }
+
+    private static boolean healthy(ClusterState state, String name) {
+        return state.members().stream().anyMatch(member -> member.name().equals(name) && member.healthy());
+    }
+}

@@ -1,0 +1,107 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the members of a running cluster with those of its cluster file. Members that the file does not name keep voting,
+ * but nobody maintains them, so they are reported as warnings. Differences that a running cluster would refuse or not survive
+ * block the plan. If the cluster does not answer, the recorded members are compared instead.
+ *
+ * @param expected the members the file names
+ * @param onRecord the recorded names of members that joined
+ * @param moving the names of members that the plan moves to the addresses and ports of the file
+ */
+public record CheckMembers(
+        List<JoiningMember> expected, List<String> onRecord, RunningCluster cluster, Set<String> moving)
+        implements CheckStep {
+
+    public CheckMembers {
+        expected = List.copyOf(expected);
+        onRecord = List.copyOf(onRecord);
+        moving = Set.copyOf(moving);
+    }
+
+    public CheckMembers(List<JoiningMember> expected, List<String> onRecord, RunningCluster cluster) {
+        this(expected, onRecord, cluster, Set.of());
+    }
+
+    @Override
+    public String title() {
+        return "check members";
+    }
+
+    @Override
+    public String target() {
+        return cluster.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        Optional<ClusterState> state = look();
+        List<MemberConflict> conflicts = state.map(seen -> MemberConflict.between(expected, seen, moving))
+                .orElseGet(List::of);
+        if (!conflicts.isEmpty()) {
+            return StepState.blocked(
+                    joined(conflicts, MemberConflict::what), joined(conflicts, MemberConflict::remedy));
+        }
+        List<String> warnings = state.map(seen -> strangers(
+                        seen.members().stream().map(MemberState::member).toList()))
+                .orElseGet(() -> onRecord.stream()
+                        .filter(name -> expected.stream()
+                                .noneMatch(member -> member.node().isCalled(name)))
+                        .map(name -> warning(name, "is on record as a member"))
+                        .toList());
+        return StepState.leaving("", warnings);
+    }
+
+    private static String joined(List<MemberConflict> conflicts, Function<MemberConflict, String> part) {
+        return conflicts.stream().map(part).distinct().collect(Collectors.joining("; "));
+    }
+
+    private Optional<ClusterState> look() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                    ? Optional.of(state)
+                    : Optional.empty();
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private List<String> strangers(List<Member> members) {
+        List<Member> known = expected.stream()
+                .flatMap(member -> member.among(members).stream())
+                .toList();
+        return members.stream()
+                .filter(member -> !known.contains(member))
+                .map(member -> member.started()
+                        ? warning(member.name(), "is a member")
+                        : "%s was added for %s, which is not in the cluster file: remove it with 'member remove %s'"
+                                .formatted(member.hexId(), String.join(",", member.peerUrls()), member.hexId()))
+                .toList();
+    }
+
+    private static String warning(String name, String what) {
+        return ("%s %s, but is not in the cluster file: add it again and run 'cluster down --member %s', or, if its"
+                        + " host is gone, 'member remove %s'")
+                .formatted(name, what, name, name);
+    }
+}

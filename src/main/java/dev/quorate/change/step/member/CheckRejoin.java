@@ -1,0 +1,64 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.MemberState;
+import java.util.List;
+
+/**
+ * Refuses to remove a member that could not join again afterwards. etcd takes one learner at a time, and its older releases
+ * add no member while a voter is down ({@code mayAddMember} in {@code etcdserver/server.go}). A member that is down itself may
+ * always leave, as its removal costs no vote.
+ *
+ * @param others the cluster, at the endpoints of the other members
+ */
+public record CheckRejoin(JoiningMember leaving, RunningCluster others) implements CheckStep {
+
+    @Override
+    public String title() {
+        return "check the other members";
+    }
+
+    @Override
+    public String target() {
+        return others.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        List<MemberState> members = others.look().members();
+        boolean costsVote = members.stream().anyMatch(member -> leaves(member) && member.votes() && answers(member));
+        if (!costsVote) {
+            return StepState.done("no vote is lost");
+        }
+        return members.stream()
+                .filter(member -> !member.votes() || !answers(member))
+                .findFirst()
+                .map(this::blockedBy)
+                .orElseGet(() -> StepState.done("all of them vote"));
+    }
+
+    private StepState blockedBy(MemberState other) {
+        if (other.votes()) {
+            return StepState.blocked(
+                    "%s does not answer, and the cluster would lack the vote of %s as well"
+                            .formatted(other.name(), leaving.name()),
+                    "repair %s first: recover %s".formatted(other.name(), others.name()));
+        }
+        return StepState.blocked(
+                "%s (%s) is still a learner, so %s could not join again"
+                        .formatted(other.name(), String.join(",", other.member().peerUrls()), leaving.name()),
+                "finish the command that added it, or run: member %s %s"
+                        .formatted(answers(other) ? "promote" : "remove", other.name()));
+    }
+
+    private boolean leaves(MemberState member) {
+        return leaving.among(List.of(member.member())).isPresent();
+    }
+
+    private static boolean answers(MemberState member) {
+        return member.status().isPresent();
+    }
+}

@@ -1,0 +1,82 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.step.host.ReachHost;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** A step on a host that may be gone for good. It is skipped if the host is unreachable, since no later step depends on it. */
+public final class IfReachable implements Step {
+
+    private final Reach reach;
+    private final Step step;
+
+    /**
+     * Whether a host runs commands. It is asked once for all steps, because each attempt to reach a dead host takes seconds.
+     */
+    public static final class Reach {
+
+        private final Host host;
+        private final AtomicReference<@Nullable Boolean> answer = new AtomicReference<>();
+
+        public Reach(Host host) {
+            this.host = host;
+        }
+
+        private synchronized boolean present() throws InterruptedException {
+            Boolean known = answer.get();
+            if (known == null) {
+                known = asked();
+                answer.set(known);
+            }
+            return known;
+        }
+
+        private boolean asked() throws InterruptedException {
+            try {
+                new ReachHost(host).inspect();
+                return true;
+            } catch (OperatorException e) {
+                if (e.failure().exitCode() != ExitCode.BAD_CONNECTION) {
+                    throw e;
+                }
+                return false;
+            }
+        }
+    }
+
+    public IfReachable(Reach reach, Step step) {
+        this.reach = reach;
+        this.step = step;
+    }
+
+    @Override
+    public String title() {
+        return step.title();
+    }
+
+    @Override
+    public String target() {
+        return step.target();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        return reach.present() ? step.inspect() : StepState.done("left out: " + reach.host.name() + " does not answer");
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        step.apply();
+    }
+
+    @Override
+    public List<String> notes() {
+        return step.notes();
+    }
+}

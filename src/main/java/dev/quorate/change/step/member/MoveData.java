@@ -1,0 +1,136 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.session.health.ClusterState;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Moves the data of a member to another data directory of its host. The member is stopped for it, and must be started again
+ * afterwards. On another file system, the data is copied, and the original is kept with another name.
+ *
+ * <p>Its unit is disabled first: until it has its new configuration, a reboot would start it without data. {@link WriteUnit}
+ * enables it again.
+ *
+ * @param former the member with its former data directory
+ * @param cluster must have a quorum without the member
+ * @param outage whether to stop the member even if there is no quorum without it
+ * @param mark a timestamp, appended to the new name of the original
+ */
+public record MoveData(Node former, Node node, RunningCluster cluster, boolean outage, String mark) implements Step {
+
+    private static final Duration LIMIT = Duration.ofHours(2);
+    private static final ShellScript MOVE = ShellScript.file("move-data", "move the data of the member");
+    private static final ShellScript DISABLE = ShellScript.file("disable-service", "disable the unit");
+    private static final ShellScript ROOM = ShellScript.file("room-to-move", "compare the data with the free space");
+
+    @Override
+    public String title() {
+        return "move data";
+    }
+
+    @Override
+    public String target() {
+        return node.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        if (!former.settings().path(Setting.WAL_DIR).equals(node.settings().path(Setting.WAL_DIR))) {
+            return StepState.blocked(
+                    "the write-ahead log of a member cannot be moved", "change wal-dir back in the cluster file");
+        }
+        boolean left = former.data().equals(node.data())
+                || node.host().files().stat(former.data()).isEmpty();
+        if (node.host().files().stat(node.data()).isPresent()) {
+            return left || isSameDirectory() ? StepState.done() : bothHaveData();
+        }
+        if (left) {
+            return StepState.blocked(
+                    "the cluster needs the data of %s, but there is none in %s"
+                            .formatted(node.name(), node.dataDirectory()),
+                    "replace the member: member replace " + node.name());
+        }
+        String found = node.host()
+                .run(ROOM.reads(former.data(), node.data()))
+                .orThrow()
+                .text()
+                .strip();
+        if (!found.isEmpty()) {
+            return StepState.blocked(
+                    "its data does not fit into %s: %s".formatted(node.dataDirectory(), found),
+                    "free disk space there, or choose another data-directory");
+        }
+        return StepState.needed(
+                "its data is in " + former.dataDirectory(),
+                List.of("stop " + node.service(), "move " + former.data() + " to " + node.data()));
+    }
+
+    /** Whether one path leads to the other by a link or a mount. */
+    private boolean isSameDirectory() throws InterruptedException {
+        return node.host()
+                .run(ShellCommand.reads("test", former.data(), "-ef", node.data()))
+                .succeeded();
+    }
+
+    /** Data in the new directory may be that of another etcd, or an old copy: the member must never start with it. */
+    private StepState bothHaveData() {
+        return StepState.blocked(
+                "both %s and %s have data of an etcd".formatted(former.data(), node.data()),
+                "find out which of them %s uses (data-dir in its configuration), and rename the other one"
+                        .formatted(node.name()));
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        if (former.status().alive()) {
+            prepareStop();
+        }
+        // also if it has ended: systemd may be about to start it again, while its data is moved
+        former.host().services().stop(former.service());
+        if (former.hasUnit()) {
+            former.host().run(DISABLE.changes(former.service())).orThrow();
+        }
+        node.host().run(moving()).orThrow();
+    }
+
+    /** Makes sure that the others have a quorum, and moves the leadership to one of them. */
+    private void prepareStop() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            ClusterState state = RunningCluster.look(client);
+            if (!outage && !state.votes().afterStopping().present()) {
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "without it there is no quorum: only %d of %d voters are healthy"
+                                .formatted(
+                                        state.votes().healthy(), state.votes().voters()),
+                        "repair the other members first, status shows them");
+            }
+            MoveLeader.handOver(client, state, node.nameIn(state));
+        }
+    }
+
+    private ShellCommand moving() {
+        return MOVE.changes(former.data(), node.data(), original()).within(LIMIT);
+    }
+
+    private Path original() {
+        return former.data().resolveSibling("member.parked-" + mark);
+    }
+
+    @Override
+    public List<String> notes() {
+        return List.of("its data was moved from %s to %s; if that is another file system, the original is kept as %s"
+                .formatted(former.dataDirectory(), node.dataDirectory(), original()));
+    }
+}

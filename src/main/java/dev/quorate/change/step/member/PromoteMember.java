@@ -1,0 +1,158 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.LogReason;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Promotes a learner to a voting member once it has caught up, and waits until it takes part. etcd itself decides when: the
+ * learner must be connected and have nine tenths of the leader's log.
+ */
+public final class PromoteMember implements Step {
+
+    public static final String TITLE = "promote member";
+
+    /**
+     * Refusals that are temporary. The last one occurs if the leader has promoted the member, but the member asked does not
+     * know it yet.
+     */
+    private static final Set<Refusal> TRANSIENT = EnumSet.of(
+            Refusal.LEARNER_BEHIND, Refusal.MEMBERS_NOT_CONNECTED, Refusal.MEMBERS_NOT_STARTED, Refusal.NO_LEARNER);
+
+    private static final Duration MEASURE_EVERY = Duration.ofSeconds(4);
+
+    private final JoiningMember newcomer;
+    private final RunningCluster cluster;
+    private Optional<CatchUp> measured = Optional.empty();
+    private long measuredAt;
+    private volatile Optional<String> progress = Optional.empty();
+
+    /** @param cluster with enough patience to copy all its data */
+    public PromoteMember(JoiningMember newcomer, RunningCluster cluster) {
+        this.newcomer = newcomer;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return newcomer.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            Optional<Member> member = find(client);
+            if (member.isEmpty()) {
+                return StepState.unknownUntil(AddMember.TITLE);
+            }
+            if (!alive()) {
+                return StepState.unknownUntil("start member");
+            }
+            if (member.get().learner()) {
+                return StepState.needed("it is a learner", List.of("member promote " + newcomer.name()));
+            }
+            return member.get().started()
+                    ? StepState.done("it is a voting member")
+                    : StepState.needed("it has not joined yet");
+        }
+    }
+
+    private Optional<Member> find(EtcdClient client) {
+        return newcomer.among(client.membership().list(false).members());
+    }
+
+    private boolean alive() throws InterruptedException {
+        return newcomer.node().status().alive();
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        measuredAt = System.nanoTime();
+        try (EtcdClient client = cluster.connect()) {
+            if (!cluster.patience().until(() -> promoted(client))) {
+                throw OperatorException.of(
+                        ExitCode.BAD_CONNECTION,
+                        "it has not caught up within %d s; it stays a learner, which does not affect the quorum"
+                                .formatted(cluster.patience().limit().toSeconds()),
+                        "look at its log: host logs --hosts "
+                                + newcomer.node().host().name());
+            }
+            cluster.awaitKnown(
+                    client,
+                    members -> newcomer.among(members).filter(Member::learner).isEmpty());
+        }
+    }
+
+    @Override
+    public Optional<String> progress() {
+        return progress;
+    }
+
+    private void measure(EtcdClient client) throws InterruptedException {
+        if (System.nanoTime() - measuredAt < MEASURE_EVERY.toNanos()
+                || !(ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state)) {
+            return;
+        }
+        Optional<CatchUp> now = CatchUp.of(newcomer.node(), state);
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - measuredAt);
+        progress = now.map(found -> found.text(measured.orElse(found), elapsed));
+        measured = now;
+        measuredAt = System.nanoTime();
+    }
+
+    private boolean promoted(EtcdClient client) throws InterruptedException {
+        requireAlive();
+        measure(client);
+        Optional<Member> member = find(client).filter(Member::started);
+        if (member.isEmpty()) {
+            return false;
+        }
+        if (member.get().learner()) {
+            promote(client, member.get().id());
+        }
+        return find(client).filter(known -> !known.learner()).isPresent();
+    }
+
+    /**
+     * Asks the leader. With authentication, a request to a follower times out: it is forwarded without the user of a client
+     * certificate, and before etcd 3.5.28 and 3.6.6 without any user.
+     */
+    private static void promote(EtcdClient client, long id) {
+        try {
+            EtcdClient leader = RunningCluster.leader(client).map(client::at).orElse(client);
+            RunningCluster.send(() -> leader.membership().promote(id));
+        } catch (OperatorException e) {
+            if (!TRANSIENT.contains(e.failure().refusal())) {
+                throw e;
+            }
+        }
+    }
+
+    private void requireAlive() throws InterruptedException {
+        Node node = newcomer.node();
+        if (node.state() == State.DEAD) {
+            throw OperatorException.of(ExitCode.ERROR, "it has ended: " + LogReason.of(node));
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ServiceSpec;
+import java.util.List;
+
+/** Removes the unit or the start script of a stopped member, so that it no longer starts, not even at boot. */
+public record RemoveService(Host host, ServiceSpec service) implements Step {
+
+    @Override
+    public String title() {
+        return "remove service";
+    }
+
+    @Override
+    public String target() {
+        return host.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        if (host.files().stat(service.file()).isEmpty()) {
+            return StepState.done("no " + service.file());
+        }
+        if (!host.services().status(service.unit()).inactive()) {
+            return StepState.unknownUntil("stop member", removal());
+        }
+        return StepState.needed(service.file() + " is there", removal());
+    }
+
+    private List<String> removal() {
+        String deletion = "delete " + service.file();
+        return service.onHosts() ? List.of(disable().toString(), deletion, reload().toString()) : List.of(deletion);
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        if (!service.onHosts()) {
+            host.files().delete(service.file());
+            return;
+        }
+        host.run(disable()).orThrow();
+        host.files().delete(service.file());
+        host.run(reload()).orThrow();
+        // Fails if there is no failure to reset.
+        host.run(ShellCommand.changes("systemctl", "reset-failed", service.unit()));
+    }
+
+    private ShellCommand disable() {
+        return ShellCommand.changes("systemctl", "disable", service.unit());
+    }
+
+    private static ShellCommand reload() {
+        return ShellCommand.changes("systemctl", "daemon-reload");
+    }
+}

@@ -1,0 +1,241 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.GoDuration;
+import dev.quorate.change.node.LogReason;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.RestartCause;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Restarts a member whose process is older than its program or files, while the other members keep serving. They must have a
+ * quorum without it, which is checked right before the restart, and the leadership is moved away first. The step ends when
+ * the member has caught up. The leader is restarted last, so that the leadership moves only once, to a member that keeps it.
+ */
+public final class RestartMember extends InformedStep<StepState> {
+
+    public static final String TITLE = "restart member";
+
+    private static final int LEADERS_TURN = 1;
+    private static final int TURN_OF_THE_DEAD = -1;
+
+    private final Node node;
+    private final List<RestartCause> causes;
+    private final RunningCluster cluster;
+    private final ExpectedVotes expected;
+    private final RestartRules rules;
+
+    /** @param expected the votes that earlier steps of the plan will add */
+    public RestartMember(
+            Node node, List<RestartCause> causes, RunningCluster cluster, ExpectedVotes expected, RestartRules rules) {
+        this.node = node;
+        this.causes = List.copyOf(causes);
+        this.cluster = cluster;
+        this.expected = expected;
+        this.rules = rules;
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return node.name();
+    }
+
+    @Override
+    public int turn() throws InterruptedException {
+        if (!(foresee() instanceof StepState.Needed)) {
+            return 0;
+        }
+        if (!alive()) {
+            return TURN_OF_THE_DEAD;
+        }
+        boolean leads = cluster.look().leader().filter(this::isNode).isPresent();
+        return leads ? LEADERS_TURN : 0;
+    }
+
+    @Override
+    protected StepState judge(StepState cause) throws InterruptedException {
+        if (!(cause instanceof StepState.Needed(String why, List<Change> changes))) {
+            return cause;
+        }
+        if (!alive()) {
+            return new StartMember(node).inspect();
+        }
+        Optional<ClusterState> state = look();
+        return state.isPresent()
+                ? judge(state.get(), why)
+                : StepState.needed(why + "; no member answers", List.of("restart " + node.service()));
+    }
+
+    /** The state of the cluster. Empty if no member answers and an outage is allowed, because then there already is one. */
+    private Optional<ClusterState> look() throws InterruptedException {
+        if (!rules.outage()) {
+            return Optional.of(cluster.look());
+        }
+        try (EtcdClient client = cluster.connect()) {
+            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                    ? Optional.of(state)
+                    : Optional.empty();
+        }
+    }
+
+    private boolean alive() throws InterruptedException {
+        return node.status().alive();
+    }
+
+    /** All reasons for a restart as one; unknown if one of them is unknown. */
+    @Override
+    protected StepState find() throws InterruptedException {
+        List<String> reasons = new ArrayList<>();
+        for (RestartCause cause : causes) {
+            StepState state = cause.look();
+            if (state instanceof StepState.UnknownUntil) {
+                return state;
+            }
+            if (state instanceof StepState.Needed(String why, List<Change> changes)) {
+                reasons.add(why);
+            }
+        }
+        return reasons.isEmpty() ? StepState.done() : StepState.needed(String.join("; ", reasons));
+    }
+
+    private StepState judge(ClusterState state, String why) throws InterruptedException {
+        Optional<MemberState> self = self(state);
+        if (self.isEmpty()) {
+            return StepState.blocked(
+                    node.name() + " runs, but is not a member of " + cluster.name(),
+                    "compare member list with the cluster file");
+        }
+        List<Change> changes = new ArrayList<>();
+        if (self.get().role() == Role.LEADER) {
+            MoveLeader.change(state, self.get().name()).ifPresent(changes::add);
+        }
+        changes.add(Change.of("restart " + node.service()));
+        if (rules.soak().isPositive()) {
+            changes.add(Change.of("its clients must use other members for some seconds"));
+            changes.add(
+                    Change.of("wait until it has caught up, and %s more".formatted(GoDuration.brief(rules.soak()))));
+        }
+        if (!self.get().votes() || !self.get().healthy()) {
+            return StepState.needed(why, changes);
+        }
+        Quorum meanwhile = state.votes().afterStopping();
+        if (!meanwhile.present() && !rules.outage()) {
+            return expected.next(state)
+                    .map(step -> StepState.waiting("%s (now %s)".formatted(why, counted(meanwhile)), step))
+                    .orElseGet(() -> blocked(meanwhile, why));
+        }
+        return StepState.needed("%s (meanwhile %s)".formatted(why, counted(meanwhile)), changes);
+    }
+
+    private static String counted(Quorum meanwhile) {
+        return "%d of %d voters, %d needed".formatted(meanwhile.healthy(), meanwhile.voters(), meanwhile.needed());
+    }
+
+    private static StepState blocked(Quorum meanwhile, String why) {
+        boolean hopeless = meanwhile.toleranceAtBest() == 0;
+        return StepState.blocked(
+                "%s, but without it there is no quorum: %d of %d voters would be healthy, and %d are needed"
+                        .formatted(why, meanwhile.healthy(), meanwhile.voters(), meanwhile.needed()),
+                (hopeless
+                                ? "use a cluster of at least three members"
+                                : "repair the other members first, status shows them")
+                        + "; or add --allow-outage where clients may wait until it is back");
+    }
+
+    private Optional<MemberState> self(ClusterState state) {
+        return state.members().stream().filter(this::isNode).findFirst();
+    }
+
+    private boolean isNode(MemberState member) {
+        return node.isCalled(member.member().name());
+    }
+
+    @Override
+    protected void change(StepState cause) throws InterruptedException {
+        if (!alive()) {
+            start();
+            return;
+        }
+        Optional<ClusterState> before = look();
+        if (before.isEmpty()) {
+            node.host().services().restart(node.service());
+            // for a moment the process is still the shell that starts etcd
+            cluster.patience().until(() -> find() instanceof StepState.Done);
+            return;
+        }
+        requireVotes(before.get());
+        try (EtcdClient client = cluster.connect()) {
+            MoveLeader.handOver(client, before.get(), node.nameIn(before.get()));
+            node.host().services().restart(node.service());
+            await(client, before.get());
+        }
+    }
+
+    private void requireVotes(ClusterState state) throws InterruptedException {
+        switch (judge(state, "it is to be restarted")) {
+            case StepState.Needed _, StepState.Done _ -> {}
+            case StepState.Blocked(String reason, String remedy) ->
+                throw OperatorException.of(ExitCode.ERROR, reason, remedy);
+            case StepState.UnknownUntil(String step, String why, List<Change> changes) ->
+                throw OperatorException.of(
+                        ExitCode.ERROR, "%s, but that waits for '%s'".formatted(why, step), "status shows the members");
+        }
+    }
+
+    /** Starts the member. Does not wait for it if so many are down that others must be started before it can take part. */
+    private void start() throws InterruptedException {
+        new StartMember(node).apply();
+        try (EtcdClient client = cluster.connect()) {
+            if (ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                    && state.votes().missing() <= 1) {
+                await(client, state);
+            }
+        }
+    }
+
+    /** Waits until as many voters are healthy as before, including this one, and it has applied what any member had applied. */
+    private void await(EtcdClient client, ClusterState before) throws InterruptedException {
+        RollingGate gate = new RollingGate(before, node.nameIn(before));
+        boolean well = cluster.patience().until(() -> {
+            requireAlive();
+            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState now
+                    && gate.isOpen(now);
+        });
+        if (!well) {
+            throw OperatorException.of(
+                    ExitCode.BAD_CONNECTION,
+                    "it was restarted but has not rejoined the cluster after %d s; the other members were not changed"
+                            .formatted(cluster.patience().limit().toSeconds()),
+                    "look at its log: host logs --hosts " + node.host().name());
+        }
+        new SoakTime(cluster, client, gate.voters()).pass(rules.soak());
+    }
+
+    private void requireAlive() throws InterruptedException {
+        if (node.state() == State.DEAD) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "it was restarted and has ended: " + LogReason.of(node),
+                    "the other members were not changed");
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package dev.quorate.change.step.member;
+
+import java.time.Duration;
+
+/**
+ * The conditions for a restart.
+ *
+ * @param outage whether to restart even if the cluster has no quorum meanwhile
+ * @param soak how long the cluster must keep its leader and its healthy voters afterwards before anything else is changed
+ */
+public record RestartRules(boolean outage, Duration soak) {
+
+    /** Requires a quorum; the next member follows as soon as this one has caught up. */
+    public static final RestartRules USUAL = new RestartRules(false, Duration.ZERO);
+
+    /** As {@link #USUAL}, but without requiring a quorum if {@code outage} is true. */
+    public static RestartRules allowing(boolean outage) {
+        return new RestartRules(outage, Duration.ZERO);
+    }
+}

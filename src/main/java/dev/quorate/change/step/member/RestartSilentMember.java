@@ -1,0 +1,71 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.RestartCause;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+
+/**
+ * Restarts a member that runs but does not answer, after its files were corrected. No quorum is waited for: there may be none
+ * until several such members have been restarted.
+ */
+public final class RestartSilentMember implements Step {
+    private final Node node;
+    private final RunningCluster member;
+    private final RestartCause cause;
+    private boolean restarted;
+
+    /**
+     * @param member the cluster, at the endpoint of {@code node} alone
+     * @param cause asked only if it does not answer; without one it is left alone
+     */
+    public RestartSilentMember(Node node, RunningCluster member, RestartCause cause) {
+        this.cause = cause;
+        this.node = node;
+        this.member = member;
+    }
+
+    @Override
+    public String title() {
+        return "restart member that does not answer";
+    }
+
+    @Override
+    public String target() {
+        return node.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        if (restarted || node.state() != ServiceStatus.State.RUNNING || answers()) {
+            return StepState.done();
+        }
+        return cause.look() instanceof StepState.Needed needed
+                ? StepState.needed(needed.why(), List.of("restart " + node.service()))
+                : StepState.done();
+    }
+
+    private boolean answers() {
+        try (EtcdClient client = member.connect()) {
+            client.membership().list(false);
+            return true;
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return e.failure().exitCode() != ExitCode.BAD_CONNECTION;
+        }
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        node.host().services().restart(node.service());
+        restarted = true;
+    }
+}

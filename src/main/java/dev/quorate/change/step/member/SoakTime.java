@@ -1,0 +1,78 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The time for which a cluster must keep its leader and its healthy voters after a restart. It starts again if either
+ * changes.
+ *
+ * @param voters how many voters must be healthy
+ */
+record SoakTime(RunningCluster cluster, EtcdClient client, int voters) {
+
+    /** @throws OperatorException if the cluster does not settle within {@code time} plus the patience for a member */
+    void pass(Duration time) throws InterruptedException {
+        if (time.isZero()) {
+            return;
+        }
+        Polling patience = cluster.patience();
+        Polling longer = new Polling(patience.pause(), patience.limit().plus(time), patience.interval());
+        Settling settling = new Settling(time, patience.interval());
+        if (!longer.until(settling)) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "it was restarted, but the cluster does not settle: %s within the last %d s; the other members were not changed"
+                            .formatted(settling.complaint, longer.limit().toSeconds()),
+                    "status shows the members; go on when they keep their leader");
+        }
+    }
+
+    /** Holds once nothing has changed for long enough. */
+    private final class Settling implements Polling.Condition {
+
+        private final Duration time;
+        private final Duration interval;
+        private Optional<Long> leader = Optional.empty();
+        private Duration quiet = Duration.ZERO;
+        private String complaint = "no leader is known";
+
+        Settling(Duration time, Duration interval) {
+            this.time = time;
+            this.interval = interval;
+        }
+
+        @Override
+        public boolean holds() throws InterruptedException {
+            Optional<Long> now = leader();
+            boolean same = now.isPresent() && now.equals(leader);
+            if (!same && now.isPresent() && leader.isPresent()) {
+                complaint = "the leader changed";
+            }
+            quiet = same ? quiet.plus(interval) : Duration.ZERO;
+            leader = now.or(() -> leader);
+            return quiet.compareTo(time) >= 0;
+        }
+
+        /** The id of the leader; empty unless enough voters are healthy. */
+        private Optional<Long> leader() throws InterruptedException {
+            if (!(ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state)) {
+                complaint = "no member answered";
+                return Optional.empty();
+            }
+            if (state.votes().healthy() < voters) {
+                complaint = "only %d of %d voters were healthy"
+                        .formatted(state.votes().healthy(), state.votes().voters());
+                return Optional.empty();
+            }
+            return state.leader().map(member -> member.member().id());
+        }
+    }
+}

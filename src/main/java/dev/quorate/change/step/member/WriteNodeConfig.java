@@ -1,0 +1,105 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.remote.PresentFile;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.OtherForms;
+import dev.quorate.change.step.host.ContentComparison;
+import dev.quorate.change.step.host.Parking;
+import dev.quorate.change.step.host.WantedFile;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.RenderedFile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes etcd's configuration file, and moves files of other forms aside: with {@code --config-file}, etcd silently ignores
+ * flags and environment variables, so changes to the wrong file would have no effect.
+ */
+public final class WriteNodeConfig extends InformedStep<WriteNodeConfig.Found> {
+
+    private final Node node;
+    private final Optional<WantedFile> wanted;
+    private final OtherForms others;
+    private List<Path> moved = List.of();
+
+    /** The existing configuration file, and the existing files of other forms. */
+    record Found(Optional<PresentFile> file, List<Path> others) {
+        Found {
+            others = List.copyOf(others);
+        }
+    }
+
+    public WriteNodeConfig(Node node, Optional<RenderedFile> file, OtherForms others) {
+        this(node, file, others, ContentComparison.LITERAL);
+    }
+
+    /**
+     * @param file empty if all settings are in the unit
+     * @param meaning decides whether a file with a different text has the same meaning
+     */
+    public WriteNodeConfig(Node node, Optional<RenderedFile> file, OtherForms others, ContentComparison meaning) {
+        this.node = node;
+        this.wanted = file.map(rendered -> new WantedFile(node.host(), rendered, node.joined(), meaning));
+        this.others = others;
+    }
+
+    @Override
+    public String title() {
+        return "write node configuration";
+    }
+
+    @Override
+    public String target() {
+        return node.host().name();
+    }
+
+    @Override
+    protected Found find() throws InterruptedException {
+        List<Path> present =
+                List.copyOf(node.host().files().stats(others.paths()).keySet());
+        return new Found(wanted.isPresent() ? wanted.get().find() : Optional.empty(), present);
+    }
+
+    @Override
+    protected StepState judge(Found found) throws InterruptedException {
+        StepState state = wanted.isPresent() ? wanted.get().judge(found.file()) : StepState.done();
+        List<Change> moves = new ArrayList<>();
+        for (Path other : found.others()) {
+            moves.addAll(Change.all(parking().changes(other)));
+        }
+        if (moves.isEmpty()) {
+            return state;
+        }
+        return switch (state) {
+            case StepState.Needed(String why, List<Change> changes) -> {
+                moves.addAll(changes);
+                yield StepState.needed(why, moves);
+            }
+            default -> StepState.needed("there are files of other forms", moves);
+        };
+    }
+
+    @Override
+    protected void change(Found found) throws InterruptedException {
+        for (Path other : found.others()) {
+            parking().move(other);
+        }
+        moved = found.others();
+        if (wanted.isPresent() && !(wanted.get().judge(found.file()) instanceof StepState.Done)) {
+            wanted.get().write(found.file());
+        }
+    }
+
+    @Override
+    public List<String> notes() {
+        return moved.stream().map(parking()::note).toList();
+    }
+
+    private Parking parking() {
+        return new Parking(node, others.mark());
+    }
+}

@@ -1,0 +1,163 @@
+package dev.quorate.change.view;
+
+import dev.quorate.change.step.member.RestartMember;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.Change.FileChange;
+import dev.quorate.kernel.plan.Change.LineChange;
+import dev.quorate.kernel.plan.Change.OtherChange;
+import dev.quorate.kernel.plan.Change.VaryingChange;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ClusterSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The differences between the hosts and the cluster file, exposed secrets first. Steps that only wait or check are not
+ * differences, nor are restarts that follow from other differences.
+ *
+ * @param plan what {@code cluster up} would do
+ */
+public record DriftView(PlanView plan, List<StepOutcome> differences, List<StepOutcome> restarts) implements View {
+
+    private static final String INDENT = "    ";
+
+    public static DriftView of(PlanReport report, ClusterSpec spec, boolean whole) {
+        List<StepOutcome> needed = report.outcomes().stream()
+                .filter(outcome -> outcome.failure().isEmpty())
+                .filter(outcome -> outcome.before() instanceof StepState.Needed
+                        && outcome.step().changes())
+                .toList();
+        Set<String> differing = new LinkedHashSet<>();
+        needed.stream()
+                .filter(outcome -> !isRestart(outcome))
+                .forEach(outcome -> differing.add(outcome.step().target()));
+        List<StepOutcome> restarts = needed.stream()
+                .filter(outcome ->
+                        isRestart(outcome) && differing.contains(outcome.step().target()))
+                .toList();
+        List<StepOutcome> differences = needed.stream()
+                .filter(outcome -> !restarts.contains(outcome))
+                .sorted(Comparator.comparing(outcome -> !outcome.step().exposesSecrets()))
+                .toList();
+        return new DriftView(PlanView.of(report, spec, whole), differences, restarts);
+    }
+
+    private static boolean isRestart(StepOutcome outcome) {
+        return outcome.step().title().equals(RestartMember.TITLE);
+    }
+
+    public boolean agrees() {
+        return differences.isEmpty();
+    }
+
+    /** Why the cluster is not healthy, if the hosts do not differ from the file. */
+    public Optional<String> remark() {
+        return plan.report().outcomes().stream()
+                .filter(outcome -> agrees() && !outcome.step().changes())
+                .filter(outcome -> outcome.before() instanceof StepState.Needed)
+                .map(outcome -> "%s is not healthy: %s"
+                        .formatted(outcome.step().target(), ((StepState.Needed) outcome.before()).why()))
+                .findFirst();
+    }
+
+    @Override
+    public Tree tree() {
+        return plan.tree();
+    }
+
+    @Override
+    public Table table() {
+        return plan.table();
+    }
+
+    @Override
+    public void fields(LineSink out) {
+        plan.fields(out);
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        plan.obstacles(out);
+        for (AlikeRows alike : rows(differences)) {
+            out.words("%s: %s".formatted(targets(alike), alike.first().why()));
+            compared(alike.first().changes()).forEach(line -> out.line(INDENT + line));
+        }
+        for (AlikeRows alike : rows(restarts)) {
+            out.words("cluster up would also restart %s: %s"
+                    .formatted(targets(alike), alike.first().why()));
+        }
+        plan.warnings().forEach(warning -> out.words("warning: " + warning));
+        out.words(summary());
+    }
+
+    private List<AlikeRows> rows(List<StepOutcome> outcomes) {
+        return AlikeRows.of(outcomes.stream().map(PlanRow::of).toList(), plan.names());
+    }
+
+    private static String targets(AlikeRows alike) {
+        return String.join(", ", alike.targets());
+    }
+
+    private String summary() {
+        if (!agrees()) {
+            Set<String> hosts = new LinkedHashSet<>();
+            differences.forEach(outcome -> hosts.add(outcome.step().target()));
+            return "%d %s, on %s"
+                    .formatted(
+                            differences.size(),
+                            differences.size() == 1 ? "difference" : "differences",
+                            String.join(", ", hosts));
+        }
+        return plan.report().obstacles().none() && plan.warnings().isEmpty()
+                ? "no differences"
+                : "no other differences";
+    }
+
+    /**
+     * Shows removed and added lines of the same setting as what it is and what it should be. Other changes are shown
+     * unchanged.
+     */
+    private static List<String> compared(List<Change> changes) {
+        List<String> lines = new ArrayList<>();
+        List<String> lost = changes.stream()
+                .flatMap(change -> change instanceof LineChange(boolean added, String line) && !added
+                        ? Stream.of(line)
+                        : Stream.empty())
+                .collect(Collectors.toCollection(ArrayList::new));
+        for (Change change : changes) {
+            switch (change) {
+                case LineChange(boolean added, String wanted) when added -> compare(wanted, lost, lines);
+                case LineChange _ -> {}
+                case FileChange _, OtherChange _, VaryingChange _ -> lines.add(change.text());
+            }
+        }
+        lost.forEach(line -> lines.add("unwanted   " + line));
+        return lines;
+    }
+
+    private static void compare(String wanted, List<String> lost, List<String> lines) {
+        Optional<String> found = lost.stream()
+                .filter(line -> setting(line).equals(setting(wanted)))
+                .findFirst();
+        found.ifPresent(line -> lines.add("is         " + line));
+        found.ifPresent(lost::remove);
+        lines.add((found.isPresent() ? "should be  " : "lacks      ") + wanted);
+    }
+
+    /** The name of the setting, whatever the format of the file. */
+    private static String setting(String line) {
+        return line.split("[:=]", 2)[0].strip();
+    }
+}

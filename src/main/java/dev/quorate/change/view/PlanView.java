@@ -1,0 +1,214 @@
+package dev.quorate.change.view;
+
+import dev.quorate.kernel.output.GoText;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.model.spec.ClusterSpec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a plan would do, step by step. Targets that could not be inspected come first, as they may be the cause of the
+ * rest, then refused steps. Steps that are already done are only counted.
+ *
+ * @param names of the members, used to show the same change on several hosts as one
+ * @param whole whether to show new files in full, and each host separately
+ * @param hash with which the plan can be approved
+ */
+public record PlanView(PlanReport report, OwnNames names, boolean whole, Optional<PlanHash> hash) implements View {
+
+    private static final List<String> COLUMNS = List.of("step", "target", "state", "why");
+
+    /** For longer new files, only the number of lines is shown. */
+    private static final int MOST_LINES = 8;
+
+    public PlanView(PlanReport report, OwnNames names, boolean whole) {
+        this(report, names, whole, Optional.empty());
+    }
+
+    public PlanView with(Optional<PlanHash> known) {
+        return new PlanView(report, names, whole, known);
+    }
+
+    public static PlanView of(PlanReport report, ClusterSpec spec, boolean whole) {
+        return new PlanView(report, whole ? OwnNames.NONE : OwnNames.of(spec), whole);
+    }
+
+    @Override
+    public Tree tree() {
+        return Tree.array(rows().stream().map(this::tree).toList());
+    }
+
+    private Tree tree(PlanRow row) {
+        Tree.Builder fields = Tree.fields()
+                .put("step", row.step())
+                .put("target", row.target())
+                .put("state", row.state().word())
+                .put("why", row.why())
+                .put(
+                        "changes",
+                        Tree.array(row.changes().stream()
+                                .map(change -> Tree.of(change.text()))
+                                .toList()));
+        hash.ifPresent(known -> fields.put("plan_hash", known.text()));
+        return fields.build();
+    }
+
+    @Override
+    public Table table() {
+        return Table.leftAligned(
+                Stream.concat(COLUMNS.stream(), hash.stream().map(_ -> "plan hash"))
+                        .toList(),
+                rows().stream()
+                        .map(row -> Stream.concat(
+                                        Stream.of(
+                                                row.step(),
+                                                row.target(),
+                                                row.state().word(),
+                                                row.why()),
+                                        hash.stream().map(PlanHash::text))
+                                .toList())
+                        .toList());
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        obstacles(out);
+        List<AlikeRows> open = AlikeRows.of(rows(PlanRow.State.NEEDED, PlanRow.State.LATER), names);
+        open.forEach(alike -> open(alike, out));
+        if (open.stream().anyMatch(alike -> alike.named() && !isLongFile(alike))) {
+            out.words("(<name> and <address> are each host's own)");
+        }
+        questions().forEach(out::words);
+        warnings().forEach(warning -> out.words("warning: " + warning));
+        hash.ifPresent(known -> out.words("to run exactly this plan: --approve " + known.text()));
+        out.words(summary());
+    }
+
+    /** The questions that the operator will be asked while the plan runs. */
+    private List<String> questions() {
+        Set<Step> open = report.outcomes().stream()
+                .filter(outcome -> PlanRow.of(outcome).state().open())
+                .map(StepOutcome::step)
+                .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
+        return report.plan().stages().stream()
+                .filter(stage -> stage.steps().stream().anyMatch(open::contains))
+                .flatMap(stage -> stage.question().stream()
+                        .map(question -> "asks before %s'%s': %s"
+                                .formatted(question.last() ? "the last " : "", stage.title(), question.text())))
+                .toList();
+    }
+
+    /** Shows the targets that could not be inspected, then the refused steps. */
+    void obstacles(LineSink out) {
+        unseen(out);
+        refused(out);
+    }
+
+    /** Shows each target that could not be inspected once, with the first reason. */
+    private void unseen(LineSink out) {
+        List<String> told = new ArrayList<>();
+        for (PlanRow row : rows(PlanRow.State.UNSEEN)) {
+            if (!told.contains(row.target())) {
+                told.add(row.target());
+                out.words("could not look at " + row.target() + ": " + row.why());
+                row.changes().forEach(change -> show(change, out));
+            }
+        }
+    }
+
+    private void refused(LineSink out) {
+        for (AlikeRows alike : AlikeRows.of(rows(PlanRow.State.REFUSED), names)) {
+            PlanRow row = alike.first();
+            out.words("cannot %s on %s: %s".formatted(row.step(), String.join(", ", alike.targets()), row.why()));
+            row.changes().forEach(change -> show(change, out));
+        }
+    }
+
+    private void open(AlikeRows alike, LineSink out) {
+        PlanRow row = alike.first();
+        out.words("%s on %s: %s".formatted(row.step(), String.join(", ", alike.targets()), row.why()));
+        if (isLongFile(alike)) {
+            out.change(
+                    "    + %d lines, which --full shows".formatted(row.changes().size()));
+            return;
+        }
+        row.changes().forEach(change -> show(change, out));
+    }
+
+    /** The lines of a file are shown as they are; a terminal wraps anything else between words. */
+    static void show(Change change, LineSink out) {
+        if (change instanceof Change.LineChange) {
+            out.change("    " + change.text());
+        } else {
+            out.words("    " + change.text());
+        }
+    }
+
+    private boolean isLongFile(AlikeRows alike) {
+        List<Change> changes = alike.first().changes();
+        return !whole
+                && changes.size() > MOST_LINES
+                && changes.stream().allMatch(change -> change instanceof Change.LineChange line && line.added());
+    }
+
+    /** {@code 3 to do, 20 done already, 1 refused}. */
+    private String summary() {
+        long open = rows().stream().filter(row -> row.state().open()).count();
+        Set<String> unseen =
+                rows(PlanRow.State.UNSEEN).stream().map(PlanRow::target).collect(Collectors.toSet());
+        int refused = rows(PlanRow.State.REFUSED).size();
+        if (open == 0 && unseen.isEmpty() && refused == 0) {
+            return warnings().isEmpty() ? "already up to date" : "nothing would be changed";
+        }
+        List<String> parts = new ArrayList<>();
+        parts.add("%d to do".formatted(open));
+        parts.add("%d done already".formatted(rows(PlanRow.State.DONE).size()));
+        if (refused > 0) {
+            parts.add("%d refused".formatted(refused));
+        }
+        if (!unseen.isEmpty()) {
+            parts.add("%d not looked at".formatted(unseen.size()));
+        }
+        return String.join(", ", parts);
+    }
+
+    /** Warnings that several hosts share are shown once. */
+    List<String> warnings() {
+        return StepOutcome.warnings(report.outcomes());
+    }
+
+    @Override
+    public void fields(LineSink out) {
+        for (PlanRow row : rows()) {
+            out.line("\"Step\" : " + GoText.quote(row.step()));
+            out.line("\"Target\" : " + GoText.quote(row.target()));
+            out.line("\"State\" : " + GoText.quote(row.state().word()));
+            out.line("\"Why\" : " + GoText.quote(row.why()));
+            row.changes().forEach(change -> out.line("\"Change\" : " + GoText.quote(change.text())));
+            hash.ifPresent(known -> out.line("\"PlanHash\" : " + GoText.quote(known.text())));
+            out.line("");
+        }
+    }
+
+    private List<PlanRow> rows() {
+        return report.outcomes().stream().map(PlanRow::of).toList();
+    }
+
+    private List<PlanRow> rows(PlanRow.State... states) {
+        List<PlanRow.State> wanted = List.of(states);
+        return rows().stream().filter(row -> wanted.contains(row.state())).toList();
+    }
+}

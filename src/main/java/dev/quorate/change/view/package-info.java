@@ -1,0 +1,7 @@
+/**
+ * Shows a plan, and computes the hash by which a script approves it.
+ */
+@NullMarked
+package dev.quorate.change.view;
+
+import org.jspecify.annotations.NullMarked;

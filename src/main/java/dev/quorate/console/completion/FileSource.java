@@ -1,0 +1,77 @@
+package dev.quorate.console.completion;
+
+import dev.quorate.kernel.command.CompletionKind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Completes file names, one directory at a time. Hidden files are included once a dot is typed. Only directories are
+ * proposed if a directory is expected, and only files with the length of a snapshot if a snapshot is expected.
+ */
+final class FileSource implements CompletionSource {
+
+    /** Of files whose names begin as typed, no more than this are examined. */
+    private static final int MOST = 2000;
+
+    private final CompletionKind kind;
+
+    FileSource(CompletionKind kind) {
+        this.kind = kind;
+    }
+
+    @Override
+    public CompletionKind kind() {
+        return kind;
+    }
+
+    @Override
+    public Proposals propose(String typed) {
+        String directory = typed.substring(0, typed.lastIndexOf('/') + 1);
+        String name = typed.substring(directory.length());
+        try (Stream<Path> files = Files.list(Path.of(directory.isEmpty() ? "." : directory))) {
+            List<Path> named =
+                    files.filter(file -> isNamed(file, name)).limit(MOST).toList();
+            List<Proposal> proposals = named.stream()
+                    .filter(file -> Files.isDirectory(file) || fits(file))
+                    .map(file -> proposal(directory, file))
+                    .sorted()
+                    .toList();
+            return new Proposals(proposals, named.size() < MOST);
+        } catch (IOException | UncheckedIOException | InvalidPathException e) {
+            return Proposals.NONE;
+        }
+    }
+
+    private static boolean isNamed(Path file, String name) {
+        String own = file.getFileName().toString();
+        boolean shown = !own.startsWith(".") || name.startsWith(".");
+        return shown && own.startsWith(name);
+    }
+
+    private boolean fits(Path file) {
+        return switch (kind) {
+            case DIRECTORY -> false;
+            case SNAPSHOT -> looksLikeSnapshot(file);
+            default -> true;
+        };
+    }
+
+    /** A snapshot is a database, whose length is a multiple of 512, followed by its SHA-256 hash of 32 bytes. */
+    private static boolean looksLikeSnapshot(Path file) {
+        try {
+            return Files.size(file) % 512 == 32;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static Proposal proposal(String directory, Path file) {
+        String path = directory + file.getFileName();
+        return Files.isDirectory(file) ? Proposal.part(path + "/") : Proposal.of(path);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.quorate.console.completion;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.session.Connections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+
+/** Completes the names of existing keys, segment by segment. */
+final class KeySource implements CompletionSource {
+
+    private static final int DEEPEST_DESCENT = 6;
+
+    private final Connections connections;
+    private final Lookups lookups;
+    private final KnownKeys knownKeys;
+
+    KeySource(Connections connections, Lookups lookups, KnownKeys knownKeys) {
+        this.connections = connections;
+        this.lookups = lookups;
+        this.knownKeys = knownKeys;
+    }
+
+    @Override
+    public CompletionKind kind() {
+        return CompletionKind.KEY;
+    }
+
+    @Override
+    public void prepare() {
+        lookups.start("known keys", _ -> {
+            connections.clientInBackground().ifPresent(knownKeys::prepare);
+            return Proposals.NONE;
+        });
+    }
+
+    @Override
+    public Proposals propose(String typed) {
+        return lookups.ask("key " + typed, soFar -> {
+            Optional<EtcdClient> client = connections.clientInBackground();
+            return client.isEmpty() ? Proposals.NONE : propose(client.get(), typed, soFar);
+        });
+    }
+
+    /** If all names continue with the same segment, completes the segment after it too, so that one Tab is enough. */
+    private Proposals propose(EtcdClient client, String typed, Consumer<List<Proposal>> soFar)
+            throws InterruptedException, ExecutionException {
+        KnownKeys.KeySample known = knownKeys.of(client);
+        Consumer<List<Proposal>> shown = known.smallStore() ? onlyChoices(soFar) : soFar;
+        Proposals found = new KeyScan(client.keys(), Bytes.of(typed), shown).run(known.keys());
+        for (int depth = 0; depth < DEEPEST_DESCENT && isOnlyAPart(found); depth++) {
+            Bytes part = Bytes.of(found.list().getFirst().value());
+            found = new KeyScan(client.keys(), part, shown).run(known.keys());
+        }
+        return found;
+    }
+
+    /** A single proposal of an unfinished search can only be listed. A moment later it can be inserted. */
+    private static Consumer<List<Proposal>> onlyChoices(Consumer<List<Proposal>> soFar) {
+        return found -> soFar.accept(found.size() > 1 ? found : List.of());
+    }
+
+    private static boolean isOnlyAPart(Proposals found) {
+        return found.all()
+                && found.list().size() == 1
+                && !found.list().getFirst().whole();
+    }
+}

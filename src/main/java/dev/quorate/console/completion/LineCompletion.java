@@ -1,0 +1,129 @@
+package dev.quorate.console.completion;
+
+import dev.quorate.console.line.Binder;
+import dev.quorate.console.line.CommandNode;
+import dev.quorate.console.line.Expectation;
+import dev.quorate.console.line.GlobalOptions;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.session.NamedMembers;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Proposes words for the position of the cursor, from the same declarations that the line will be bound with. */
+public final class LineCompletion {
+
+    private final Binder binder;
+    private final Map<CompletionKind, CompletionSource> sources = new EnumMap<>(CompletionKind.class);
+
+    public LineCompletion(Binder binder, List<CompletionSource> sources) {
+        this.binder = binder;
+        sources.forEach(source -> this.sources.put(source.kind(), source));
+    }
+
+    /** Prepares the sources for the session's cluster, without waiting for it. */
+    public void prepare() {
+        sources.values().forEach(CompletionSource::prepare);
+    }
+
+    /** How {@code line} may continue, in the order to be shown. */
+    public Proposals propose(TypedLine line) {
+        if (line.part().isPresent()) {
+            return new PartCompletion(binder).propose(line.part().get(), line.before(), line.typed());
+        }
+        Expectation expected = binder.expect(line.before(), line.typed());
+        if (expected.valueOf().isPresent()) {
+            return values(expected.valueOf().get(), line, expected.prefix());
+        }
+        boolean flagsMayFollow = !expected.flags().isEmpty();
+        if (line.typed().startsWith("-") && flagsMayFollow) {
+            return flags(expected, line.typed());
+        }
+        List<Proposal> found = new ArrayList<>(commandWords(expected.commandWords()));
+        Proposals words = expected.argument()
+                .map(argument -> words(argument.type(), line, line.typed()))
+                .map(proposals -> flagsMayFollow ? withoutFlags(proposals) : proposals)
+                .orElse(Proposals.NONE);
+        found.addAll(words.list());
+        if (found.isEmpty() && line.typed().isEmpty() && words.all()) {
+            return expected.argument().filter(argument -> argument.least() > 0).isPresent()
+                    ? Proposals.NONE
+                    : Proposals.all(ownFlags(expected));
+        }
+        return words.with(found).startingWith(line.typed());
+    }
+
+    private static List<Proposal> commandWords(Collection<CommandNode> nodes) {
+        return nodes.stream()
+                .filter(CommandNode::listed)
+                .map(node -> Proposal.of(node.word(), node.about()))
+                .sorted()
+                .toList();
+    }
+
+    /** Proposes only the command's own flags until a letter is typed, because there are many global options. */
+    private static Proposals flags(Expectation expected, String typed) {
+        List<Proposal> own = ownFlags(expected);
+        if (typed.length() <= 2 && !own.isEmpty()) {
+            return new Proposals(own, false);
+        }
+        return Proposals.all(flags(expected.flags())).startingWith(typed);
+    }
+
+    private static List<Proposal> flags(List<Flag<?>> flags) {
+        return flags.stream()
+                .map(flag -> Proposal.of("--" + flag.name(), flag.description()))
+                .sorted()
+                .toList();
+    }
+
+    /** The flags of the command without the global options. */
+    private static List<Proposal> ownFlags(Expectation expected) {
+        return expected.command()
+                .map(command -> flags(expected.flags().stream()
+                        .filter(command.flags()::contains)
+                        .toList()))
+                .orElse(List.of());
+    }
+
+    /** Removes names that begin with a dash. They would be read as flags, and are only possible after {@code --}. */
+    private static Proposals withoutFlags(Proposals proposals) {
+        return proposals.only(value -> !value.startsWith("-"));
+    }
+
+    private Proposals values(Flag<?> flag, TypedLine line, String prefix) {
+        String value = line.typed().substring(prefix.length());
+        String list = prefix;
+        int comma = value.lastIndexOf(',');
+        if (flag.repeats() && comma >= 0) {
+            list = prefix + value.substring(0, comma + 1);
+            value = value.substring(comma + 1);
+        }
+        String behind = list;
+        List<String> there = List.of(behind.substring(prefix.length()).split(","));
+        Proposals words = flag.takesWord() ? words(flag.type(), line, value).without(there) : yesOrNo();
+        if (flag == GlobalOptions.AT && !words.pending()) {
+            words = words.and(Proposal.of(NamedMembers.ALL, "all members"));
+        }
+        return words.startingWith(value).each(proposal -> proposal.behind(behind));
+    }
+
+    private static Proposals yesOrNo() {
+        return Proposals.all(List.of(Proposal.of("true"), Proposal.of("false")));
+    }
+
+    private Proposals words(ValueType<?> type, TypedLine line, String typed) {
+        if (!type.choices().isEmpty()) {
+            return Proposals.all(type.choices().stream().map(Proposal::of).toList());
+        }
+        if (type.completes() == CompletionKind.COMMAND) {
+            return Proposals.all(commandWords(binder.catalog().root().children()));
+        }
+        CompletionSource source = sources.get(type.completes());
+        return source == null ? Proposals.NONE : source.proposeAfter(binder.typed(line.before()), typed);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.quorate.console.completion.script;
+
+import dev.quorate.console.completion.LineCompletion;
+import dev.quorate.console.completion.Proposal;
+import dev.quorate.console.completion.TypedLine;
+import dev.quorate.console.line.Binder;
+import dev.quorate.console.line.SourceText;
+import dev.quorate.console.line.Word;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.RawText;
+import dev.quorate.session.SessionResolver;
+import dev.quorate.session.Sessions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The command {@code completion SHELL}, and the hidden {@code __complete} that its scripts call. */
+public final class CompletionCommands implements CommandGroup {
+
+    private static final Argument<Shell> SHELL =
+            Argument.required("shell", ValueTypes.choice(Shell.class), "bash, zsh or fish");
+    /** The command that a shell runs at Tab. */
+    public static final String PROPOSES = "__complete";
+
+    private static final Argument<List<String>> WORDS =
+            Argument.rest("word", ValueTypes.BYTES, "after --, the words of a line up to the cursor");
+
+    private static final Flag<Optional<Shell>> ASKING = Flag.optional(
+                    "shell", ValueTypes.choice(Shell.class), "the shell that asks")
+            .hide();
+    private static final Flag<String> BREAKS = Flag.value(
+                    "breaks", ValueTypes.TEXT, "", "the characters at which readline begins a word")
+            .hide();
+
+    private final Sessions sessions;
+    private final SessionResolver resolver;
+    private final Supplier<Binder> binder;
+    private final Supplier<LineCompletion> completion;
+
+    /** The suppliers are called when a line runs: both objects need the list of commands, which includes these. */
+    public CompletionCommands(
+            Sessions sessions, SessionResolver resolver, Supplier<Binder> binder, Supplier<LineCompletion> completion) {
+        this.sessions = sessions;
+        this.resolver = resolver;
+        this.binder = binder;
+        this.completion = completion;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("completion", "Prints a completion script for a shell")
+                        .example("completion bash > quorate.bash")
+                        .details("""
+                              source <(quorate completion bash)                                   # in ~/.bashrc
+                              quorate completion zsh > "${fpath[1]}/_quorate"                     # once
+                              quorate completion fish > ~/.config/fish/completions/quorate.fish   # once
+
+                            It completes commands, flags, choices, files, and what lives in the cluster: keys, members, \
+                            leases, users, contexts.\
+                            """)
+                        .arguments(SHELL)
+                        .runs(this::script),
+                CommandSpec.named(PROPOSES, "Proposes words for the last of a line")
+                        .arguments(WORDS)
+                        .flags(ASKING, BREAKS)
+                        .hide()
+                        .runs(this::propose));
+    }
+
+    private void script(Invocation line) throws IOException {
+        String script = line.get(SHELL).script(binder.get().catalog());
+        line.output().write(script.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void propose(Invocation line) throws IOException {
+        CompletionAnswer answer = CompletionAnswer.to(line.get(ASKING), line.get(BREAKS), line.wordsAfterDashes());
+        List<Word> words = SourceText.ofArguments(answer.words()).words();
+        if (words.isEmpty()) {
+            return;
+        }
+        List<Word> before = words.subList(0, words.size() - 1);
+        sessions.change(resolver.overlay(sessions.standing(), binder.get().settings(before)));
+        TypedLine typed = new TypedLine(before, words.getLast().text(), 0, (char) 0, Optional.empty());
+        for (Proposal proposal : completion.get().propose(typed).list()) {
+            line.output().write(RawText.bytes(answer.row(proposal)));
+        }
+    }
+}

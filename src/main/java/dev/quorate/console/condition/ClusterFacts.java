@@ -1,0 +1,24 @@
+package dev.quorate.console.condition;
+
+import dev.quorate.session.health.ClusterHealth;
+import java.util.List;
+
+/**
+ * What conditions and scripts ask about the cluster in use. Each call queries the cluster.
+ *
+ * <p>All methods throw a {@link dev.quorate.base.failure.OperatorException} if the cluster refuses the answer, or if no member
+ * can give it.
+ */
+public interface ClusterFacts {
+
+    /** The health of the cluster. If no endpoint answers, it has no members and no quorum. */
+    ClusterHealth health() throws InterruptedException;
+
+    /** The newest revision. */
+    long revision() throws InterruptedException;
+
+    boolean exists(String key) throws InterruptedException;
+
+    /** The names of the members that have started, sorted. */
+    List<String> members() throws InterruptedException;
+}

@@ -1,0 +1,69 @@
+package dev.quorate.console.condition;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.session.Connections;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.health.ClusterHealth;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.ProbeTimeouts;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Queries the cluster of the current session. */
+public record SessionFacts(Sessions sessions, Connections connections) implements ClusterFacts {
+
+    @Override
+    public ClusterHealth health() throws InterruptedException {
+        return ClusterHealth.of(sessions.current().cluster(), probe());
+    }
+
+    @Override
+    public long revision() throws InterruptedException {
+        if (probe() instanceof ClusterState state) {
+            OptionalLong newest = state.members().stream()
+                    .flatMap(member -> member.status().stream())
+                    .mapToLong(status -> status.header().revision())
+                    .max();
+            if (newest.isPresent()) {
+                return newest.getAsLong();
+            }
+        }
+        throw OperatorException.of(
+                ExitCode.BAD_CONNECTION, "no member returned the revision", "status shows the reason");
+    }
+
+    private ProbeResult probe() throws InterruptedException {
+        Timeouts timeouts = sessions.current().etcd().timeouts();
+        ProbeResult result = ClusterProbe.look(connections.client(), ProbeTimeouts.within(timeouts));
+        Optional<Failure> refusal = result.refusal();
+        if (refusal.isPresent()) {
+            throw new OperatorException(refusal.get());
+        }
+        return result;
+    }
+
+    @Override
+    public boolean exists(String key) {
+        RangeRequest request = RangeRequest.of(KeyRange.single(Bytes.of(key))).withCountOnly(true);
+        return connections.client().keys().range(request).count() > 0;
+    }
+
+    @Override
+    public List<String> members() {
+        return connections.client().membership().list(false).members().stream()
+                .filter(Member::started)
+                .map(Member::name)
+                .sorted()
+                .toList();
+    }
+}

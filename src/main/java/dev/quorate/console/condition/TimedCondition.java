@@ -1,0 +1,14 @@
+package dev.quorate.console.condition;
+
+import java.time.Duration;
+
+/**
+ * A condition to wait for.
+ *
+ * @param limit the maximum time to wait
+ */
+record TimedCondition(Condition condition, Duration limit) {
+
+    /** The limit if none is given. */
+    static final Duration USUAL = Duration.ofMinutes(1);
+}

@@ -1,0 +1,62 @@
+package dev.quorate.console.explain;
+
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.output.OutputFormat;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A command that etcd's own tools have too.
+ *
+ * @param program {@code etcdctl} or {@code etcdutl}
+ * @param flags without their dashes
+ */
+record EtcdctlCommand(String program, String words, List<String> flags) {
+    static List<EtcdctlCommand> all() {
+        try (InputStream file =
+                Objects.requireNonNull(EtcdctlCommand.class.getResourceAsStream("etcdctl-commands.txt"))) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(EtcdctlCommand::parse)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static EtcdctlCommand parse(String line) {
+        List<String> parts = List.of(line.split(" --"));
+        String[] name = parts.getFirst().split(" ", 2);
+        return new EtcdctlCommand(name[0], name[1], parts.subList(1, parts.size()));
+    }
+
+    /** @throws NoEquivalentException if only quorate has it */
+    static EtcdctlCommand of(CommandSpec command) throws NoEquivalentException {
+        return all().stream()
+                .filter(each -> each.words.equals(command.words()))
+                .findFirst()
+                .orElseThrow(() -> new NoEquivalentException("has no command " + command.words()));
+    }
+
+    /** @throws NoEquivalentException if only quorate has it */
+    void require(Flag<?> flag) throws NoEquivalentException {
+        if (!flags.contains(flag.name())) {
+            throw new NoEquivalentException("has no " + flag + " for " + words);
+        }
+    }
+
+    boolean writes(OutputFormat format) {
+        return switch (format) {
+            case AUTO, SIMPLE, JSON, FIELDS, PROTOBUF -> true;
+            case TABLE ->
+                words.startsWith("endpoint ") || words.equals("member list") || words.equals("snapshot status");
+            case YAML, CSV, MD, JSONL -> false;
+        };
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quorate.console.explain;
+
+import dev.quorate.console.line.Binder;
+import dev.quorate.console.run.LineExecutor;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.RawText;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The commands {@code explain} and {@code export-as}. */
+public final class ExplainCommands implements CommandGroup {
+    private enum Form {
+        ETCDCTL,
+        BASH,
+        ANSIBLE
+    }
+
+    private static final Argument<Form> FORM = Argument.required(
+            "form",
+            ValueTypes.choice(Form.class),
+            "etcdctl for one command line, bash for a script, ansible for a playbook");
+    private static final Argument<List<String>> LINE = Argument.line("line", "any line, with its options");
+
+    private final Supplier<Binder> binder;
+    private final Supplier<LineExecutor> executor;
+    private final SharedServices shared;
+
+    /** The suppliers are called when a line runs: both objects need the list of commands, which includes these. */
+    public ExplainCommands(Supplier<Binder> binder, Supplier<LineExecutor> executor, SharedServices shared) {
+        this.binder = binder;
+        this.executor = executor;
+        this.shared = shared;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                takingALine("explain", "Shows what a line would do, without doing it")
+                        .details("""
+                                Shows its effect, cluster, requests to etcd, hosts and files. To find them, the line is tried \
+                                as with --dry-run --yes: it reads from the cluster and the hosts, and stops before its first \
+                                change. Put options of explain itself before the line.
+                                """)
+                        .example("explain del /app/ --prefix")
+                        .example("explain -w json move-leader etcd2")
+                        .arguments(LINE)
+                        .runs(this::explain),
+                takingALine("export-as", "Prints a line as a command of etcdctl, a bash script or an Ansible playbook")
+                        .details("""
+                                Adds the endpoints and certificates in use, and replaces names of members by IDs. Secrets are \
+                                left out: they are asked for, or taken from variables. etcdctl makes none of quorate's safety \
+                                checks. For a line that etcdctl cannot run, the script calls quorate.
+                                """)
+                        .example("export-as etcdctl member remove etcd3")
+                        .example("export-as bash snapshot save backup.db > backup.sh")
+                        .arguments(FORM, LINE)
+                        .runs(this::export));
+    }
+
+    private CommandSpec.Builder takingALine(String word, String summary) {
+        return CommandSpec.named(word, summary)
+                .readsInput()
+                .inScripts(line -> InnerLine.bind(binder.get(), line, LINE));
+    }
+
+    private InnerLine inner(Invocation line) {
+        return new InnerLine(InnerLine.bind(binder.get(), line, LINE), binder.get(), shared);
+    }
+
+    private void explain(Invocation line) {
+        InnerLine inner = inner(line);
+        TracedRun run = TracedRun.of(inner.line(), executor.get());
+        line.print(new Explanation(inner, run).view());
+        run.requireSuccess();
+    }
+
+    private void export(Invocation line) throws Exception {
+        LineExport export = new LineExport(inner(line), line::note);
+        String text = switch (line.get(FORM)) {
+            case ETCDCTL -> export.asEtcdctl();
+            case BASH -> export.asScript();
+            case ANSIBLE -> export.asPlaybook();
+        };
+        line.output().write(RawText.bytes(text + "\n"));
+    }
+}

@@ -1,0 +1,159 @@
+package dev.quorate.console.explain;
+
+import dev.quorate.adapter.etcd.EndpointList;
+import dev.quorate.base.trace.LineTrace;
+import dev.quorate.console.line.GlobalOptions;
+import dev.quorate.console.line.Word;
+import dev.quorate.kernel.command.ChangeTarget;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.OnProtected;
+import dev.quorate.kernel.command.Secrecy;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.View;
+import dev.quorate.session.Protection;
+import dev.quorate.session.Session;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** What a line would do, from the declaration of its command and from its dry run. */
+record Explanation(InnerLine inner, TracedRun run) {
+
+    View view() {
+        Map<String, List<String>> facts = new LinkedHashMap<>();
+        facts.put("command", List.of(command().words() + ": " + command().summary()));
+        facts.put("effect", List.of(effectText()));
+        facts.put("cluster", cluster());
+        facts.put("protection", protection());
+        facts.put(
+                "reads",
+                run.trace().sent().stream().map(LineTrace.Request::text).toList());
+        facts.put("input", run.awaited().stream().toList());
+        facts.put(
+                "sends",
+                run.trace().withheld().stream().map(LineTrace.Request::text).toList());
+        facts.put(
+                "can send",
+                command().requests().stream()
+                        .filter(call -> run.trace().withheld().stream()
+                                .noneMatch(request -> request.call().equals(call)))
+                        .toList());
+        facts.put("runs", program());
+        facts.put("hosts", hosts());
+        facts.put("files", files());
+        return new ExplanationView(
+                facts,
+                TracedRun.canTry(inner.line())
+                        ? run.printed()
+                        : List.of("none, so requests and files that the line does not name are not shown"));
+    }
+
+    private CommandSpec command() {
+        return inner.line().command();
+    }
+
+    private Effect effect() {
+        return command().effectOf().apply(inner.line());
+    }
+
+    private String effectText() {
+        if (command().changesSession()) {
+            return "changes the session of this console";
+        }
+        return switch (effect()) {
+            case READS ->
+                command().repeatable() || command().answeredByMembers()
+                        ? "changes no cluster and no host"
+                        : "that of the lines or jobs it controls, if any";
+            case WRITES -> "makes a change";
+            case DISRUPTS -> "can interrupt service";
+            case DESTROYS -> "can destroy data or members";
+        };
+    }
+
+    private boolean guarded() {
+        return effect() != Effect.READS && command().onProtected().apply(inner.line()) != OnProtected.RUNS;
+    }
+
+    private List<String> cluster() {
+        if (!guarded() && !command().answeredByMembers()) {
+            return List.of();
+        }
+        List<String> members = inner.line().get(GlobalOptions.AT);
+        Session session = inner.session();
+        String inUse = session.cluster().map(name -> name + " at ").orElse("")
+                + (members.isEmpty()
+                        ? EndpointList.shown(session.endpointList()).replace(",", ", ")
+                        : String.join(", ", members));
+        return switch (command().changes().apply(inner.line())) {
+            case ChangeTarget.InUse() -> List.of(inUse);
+            case ChangeTarget.Named(String name) -> List.of(name);
+            case ChangeTarget.Reached(List<String> endpoints) ->
+                List.of("reads " + inUse, "changes " + EndpointList.shown(String.join(",", endpoints)));
+        };
+    }
+
+    private List<String> protection() {
+        if (!guarded()) {
+            return List.of();
+        }
+        OnProtected rule = command().onProtected().apply(inner.line());
+        Protection.State state =
+                inner.shared().protection().of(command().changes().apply(inner.line()), inner.session());
+        if (state instanceof Protection.State.Open) {
+            return List.of();
+        }
+        if (rule == OnProtected.NEVER) {
+            return List.of("refused: it never runs on a protected cluster");
+        }
+        if (state instanceof Protection.State.Unlocked) {
+            return List.of("runs, as the cluster is unlocked");
+        }
+        return List.of(
+                rule == OnProtected.ASKS
+                        ? "asks first; a script must unlock the cluster"
+                        : "refused until the cluster is unlocked");
+    }
+
+    /** The other program or line that it runs. Where keys share an argument with it, it is what follows the dashes. */
+    private List<String> program() {
+        List<Word> all = inner.line().positionals();
+        int dashes = all.size() - inner.line().wordsAfterDashes().size();
+        String words = inner.arguments().entrySet().stream()
+                .filter(word -> word.getValue().secrecy().equals(Secrecy.PROGRAM))
+                .filter(word ->
+                        word.getValue().completes() != CompletionKind.KEY || all.indexOf(word.getKey()) >= dashes)
+                .map(word -> Quoting.of(inner.shown(word.getKey())))
+                .collect(Collectors.joining(" "));
+        return words.isEmpty() ? List.of() : List.of(words);
+    }
+
+    private List<String> hosts() {
+        boolean usesHosts = command().flags().stream()
+                .anyMatch(flag -> flag.equals(SudoFlags.FILE) || flag.type().completes() == CompletionKind.HOST);
+        return usesHosts && !TracedRun.canTry(inner.line())
+                ? List.of("can read from those of the cluster, or those that the line names")
+                : run.trace().hosts();
+    }
+
+    private List<String> files() {
+        List<String> files = new ArrayList<>();
+        inner.arguments().forEach((word, type) -> {
+            if (type.isPath()) {
+                files.add(Quoting.of(word.text()));
+            }
+        });
+        inner.flags().forEach((flag, words) -> {
+            if (flag.type().isPath()) {
+                words.forEach(word -> files.add(Quoting.of(word) + " (" + flag + ")"));
+            }
+        });
+        inner.valueFile().ifPresent(file -> files.add(Quoting.of(file.toString())));
+        return files;
+    }
+}

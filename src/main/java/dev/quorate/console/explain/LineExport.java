@@ -1,0 +1,54 @@
+package dev.quorate.console.explain;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.YamlText;
+import java.util.function.Consumer;
+
+/** Writes a line for a shell: for etcdctl if that can do the same, else for quorate. */
+record LineExport(InnerLine inner, Consumer<String> note) {
+    /** @throws OperatorException if etcdctl cannot do what the line does */
+    String asEtcdctl() throws Exception {
+        try {
+            BashCommand command = new EtcdctlLine(inner).build();
+            command.secrets().forEach((name, description) -> note.accept("export " + name + " first: " + description));
+            return command.line();
+        } catch (NoEquivalentException e) {
+            throw OperatorException.of(
+                    ExitCode.BAD_FEATURE,
+                    String.valueOf(e.getMessage()),
+                    "export-as bash writes a script that calls quorate instead");
+        }
+    }
+
+    String asScript() throws Exception {
+        if (inner.line().command().changesSession()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_FEATURE,
+                    inner.line().command().words() + " changes the session, which a bash script does not have",
+                    "run it here, then export the lines that need it");
+        }
+        try {
+            return new EtcdctlLine(inner).build().script();
+        } catch (NoEquivalentException e) {
+            note.accept(e.getMessage() + ", so the script calls quorate");
+            return new QuorateLine(inner).build().script();
+        }
+    }
+
+    /** Runs the script on the machine of Ansible, which has the certificates. {@code !unsafe} keeps Jinja from evaluating data. */
+    String asPlaybook() throws Exception {
+        return """
+        - hosts: localhost
+          gather_facts: false
+          tasks:
+            - name: %s
+              ansible.builtin.shell:
+                executable: /bin/bash
+                cmd: !unsafe |
+        %s\
+        """.formatted(
+                        YamlText.word(inner.line().command().summary()),
+                        asScript().indent(10).stripTrailing());
+    }
+}

@@ -1,0 +1,131 @@
+package dev.quorate.console.explain;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.trace.LineTrace;
+import dev.quorate.console.line.ParsedLine;
+import dev.quorate.console.run.LineExecutor;
+import dev.quorate.console.run.Questions;
+import dev.quorate.console.run.Streams;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.output.RawText;
+import dev.quorate.kernel.output.Surface;
+import dev.quorate.session.SettingName;
+import dev.quorate.session.SettingValues;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+
+/** The dry run of a line. It ends at the first change or question, and a line that only reads ends at its first result. */
+final class TracedRun implements Questions {
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private LineTrace trace = new LineTrace();
+    private Optional<String> awaited = Optional.empty();
+    private Optional<OperatorException> failure = Optional.empty();
+    private volatile boolean stopped;
+
+    private TracedRun() {}
+
+    /** Runs nothing unless {@code line} {@linkplain #canTry can be tried}. */
+    static TracedRun of(ParsedLine line, LineExecutor executor) {
+        TracedRun run = new TracedRun();
+        if (canTry(line)) {
+            run.execute(line, executor);
+        }
+        return run;
+    }
+
+    /** Only commands that work on a cluster must support a dry run. The others may write local files or run other lines. */
+    static boolean canTry(ParsedLine line) {
+        if (line.command().explainable()) {
+            return true;
+        }
+        return !line.command().changesSession()
+                && (line.command().answeredByMembers() || line.command().effect() != Effect.READS);
+    }
+
+    private void execute(ParsedLine line, LineExecutor executor) {
+        SettingValues settings =
+                line.settings().with(SettingName.DRY_RUN, "true").with(SettingName.YES, "true");
+        OutputStream out = line.command().effectOf().apply(line) == Effect.READS ? new NoOutput() : printed;
+        Streams streams = new Streams(
+                new NoInput(), out, note -> printed.writeBytes(RawText.bytes(note + "\n")), Surface.PIPE, this);
+        try (LineTrace begun = LineTrace.begin()) {
+            trace = begun;
+            executor.run(line.with(line.flags(), line.arguments(), settings), streams);
+        } catch (OperatorException e) {
+            if (e.failure().equals(Failure.INTERRUPTION)) {
+                throw e;
+            }
+            failure = stopped || !trace.withheld().isEmpty() ? Optional.empty() : Optional.of(e);
+        }
+    }
+
+    LineTrace trace() {
+        return trace;
+    }
+
+    /** What the dry run wrote, results and notes alike. */
+    List<String> printed() {
+        return RawText.of(printed.toByteArray()).lines().toList();
+    }
+
+    /** The input that the line waited for. */
+    Optional<String> awaited() {
+        return awaited;
+    }
+
+    /** @throws OperatorException if the line failed for a reason of its own */
+    void requireSuccess() {
+        if (failure.isPresent()) {
+            throw failure.get().at("the dry run failed");
+        }
+    }
+
+    @Override
+    public boolean person() {
+        return false;
+    }
+
+    @Override
+    public String readLine(String prompt) {
+        throw awaiting("lines, typed or from standard input");
+    }
+
+    @Override
+    public char[] readSecret(String prompt) {
+        throw awaiting("a password or passphrase, typed without echo");
+    }
+
+    private OperatorException awaiting(String input) {
+        awaited = Optional.of(input);
+        return stop();
+    }
+
+    private OperatorException stop() {
+        stopped = true;
+        return OperatorException.of(ExitCode.ERROR, "the dry run ends here");
+    }
+
+    private final class NoInput extends InputStream {
+        @Override
+        public int read() {
+            throw awaiting("standard input");
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) {
+            return read();
+        }
+    }
+
+    private final class NoOutput extends OutputStream {
+        @Override
+        public void write(int one) {
+            throw stop();
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.quorate.console.help;
+
+import dev.quorate.console.line.Binder;
+import dev.quorate.console.run.LineInvocation;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.Surface;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The commands {@code help} and {@code options}. {@code --help} and a group without a subcommand also run {@code help}. */
+public final class HelpCommands implements CommandGroup {
+
+    private static final Argument<List<String>> TOPIC = Argument.rest(
+            "command",
+            ValueTypes.TEXT.named("command").completing(CompletionKind.COMMAND),
+            "a command, a group of commands, a task, tasks, all, or options");
+
+    private static final Flag<Boolean> MAN =
+            Flag.bool("man", "prints everything as a manual page: quorate help --man | man -l -");
+
+    private static final Flag<Boolean> MARKDOWN = Flag.bool("markdown", "prints everything as a Markdown reference");
+
+    private final Supplier<Binder> binder;
+
+    /** The supplier is called when help runs: the binder needs the list of commands, which includes these. */
+    public HelpCommands(Supplier<Binder> binder) {
+        this.binder = binder;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("help", "Shows the groups of commands, a group, or a command")
+                        .example("help member add")
+                        .example("help quorum lost")
+                        .arguments(TOPIC)
+                        .flags(MAN, MARKDOWN)
+                        .runs(this::help),
+                CommandSpec.named("options", "Lists the options that every line takes")
+                        .example("options")
+                        .runs(line -> line.print(new OptionsView(HelpText.options(width(line))))));
+    }
+
+    private void help(Invocation line) {
+        if (line.get(MAN)) {
+            line.print(new TextView(ManPage.of(binder.get().catalog())));
+            return;
+        }
+        if (line.get(MARKDOWN)) {
+            line.print(new TextView(MarkdownReference.of(binder.get().catalog())));
+            return;
+        }
+        int width = width(line);
+        boolean brief = line.get(TOPIC).isEmpty()
+                && LineInvocation.streams(line).surface().terminal();
+        line.print(new TextView(brief ? HelpText.groups(binder.get().catalog(), width) : text(line.get(TOPIC), width)));
+    }
+
+    private static int width(Invocation line) {
+        Surface surface = LineInvocation.streams(line).surface();
+        return surface.terminal() ? surface.width() : Integer.MAX_VALUE;
+    }
+
+    private List<String> text(List<String> topic, int width) {
+        return switch (String.join(" ", topic)) {
+            case "", "all" -> HelpText.overview(binder.get().catalog(), width);
+            case "options" -> HelpText.options(width);
+            case "tasks" -> HelpText.tasks(Task.all(), width);
+            default ->
+                group(topic, width)
+                        .or(() -> task(topic, width))
+                        .orElseGet(() -> HelpText.of(binder.get().place(topic), width));
+        };
+    }
+
+    private Optional<List<String>> group(List<String> topic, int width) {
+        return topic.size() == 1 && !isCommand(topic.getFirst())
+                ? HelpText.group(binder.get().catalog(), topic.getFirst(), width)
+                : Optional.empty();
+    }
+
+    /** A command of the same name comes first. */
+    private Optional<List<String>> task(List<String> topic, int width) {
+        boolean command = binder.get()
+                .catalog()
+                .root()
+                .descendant(String.join(" ", topic))
+                .isPresent();
+        List<Task> tasks = command ? List.of() : Task.matching(topic);
+        return tasks.isEmpty() ? Optional.empty() : Optional.of(HelpText.tasks(tasks, width));
+    }
+
+    private boolean isCommand(String word) {
+        return binder.get().catalog().commands().stream()
+                .anyMatch(command -> command.words().equals(word));
+    }
+}

@@ -1,0 +1,112 @@
+package dev.quorate.console.help;
+
+import dev.quorate.console.line.CommandCatalog;
+import dev.quorate.console.line.GlobalOptions;
+import dev.quorate.console.line.Usage;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.session.SettingName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Writes help as a manual page, in the language of {@code man(7)}. */
+final class ManPage {
+
+    private final List<String> lines = new ArrayList<>();
+
+    private ManPage() {}
+
+    static List<String> of(CommandCatalog catalog) {
+        ManPage page = new ManPage();
+        page.lines.add(".TH QUORATE 1 \"\" \"quorate " + VersionCommands.own() + "\" \"User Commands\"");
+        page.section("Name");
+        page.lines.add("quorate \\- console to build, run and rescue etcd clusters");
+        page.section("Synopsis");
+        HelpText.USAGE.stream().skip(1).forEach(page::text);
+        page.section("Tasks");
+        Task.all().forEach(page::task);
+        page.section("Commands");
+        catalog.listedByGroup().forEach(page::group);
+        page.section("Options");
+        page.lines.add("Every line takes these, before or after the command.");
+        page.flags(GlobalOptions.ALL);
+        page.environment();
+        page.section("Files");
+        page.item("~/.quorate", "contexts, cluster files, certificates, snapshots, history and audit log");
+        return page.lines;
+    }
+
+    private void environment() {
+        section("Environment");
+        item("QUORATE_HOME", "directory to use instead of ~/.quorate");
+        for (SettingName setting : SettingName.values()) {
+            setting.variable().ifPresent(variable -> item(variable, setting.description()));
+        }
+    }
+
+    private void task(Task task) {
+        lines.add(".SS " + escaped(task.title()));
+        task.text().forEach(this::text);
+    }
+
+    private void group(String heading, List<CommandSpec> commands) {
+        lines.add(".SS " + escaped(heading));
+        commands.forEach(this::command);
+    }
+
+    private void command(CommandSpec command) {
+        item(Usage.of(command), command.summary() + ".");
+        lines.add(".RS");
+        command.details().stripTrailing().lines().dropWhile(String::isBlank).forEach(this::text);
+        for (Argument<?> argument : command.arguments()) {
+            item(Usage.of(argument), argument.description());
+        }
+        flags(command.flags());
+        lines.add(".RE");
+    }
+
+    private void flags(List<Flag<?>> flags) {
+        for (Flag<?> flag : flags) {
+            if (!flag.hidden()) {
+                item(HelpText.label(flag).strip(), HelpText.description(flag));
+            }
+        }
+    }
+
+    private void section(String title) {
+        lines.add(".SH " + title.toUpperCase(Locale.ROOT));
+    }
+
+    private void item(String term, String description) {
+        lines.add(".TP");
+        lines.add("\\fB" + escaped(term) + "\\fR");
+        lines.add(escaped(description));
+    }
+
+    /** An indented line is one to type, and is not filled. */
+    private void text(String line) {
+        if (line.isBlank()) {
+            lines.add(".PP");
+        } else if (line.startsWith(" ")) {
+            lines.addAll(List.of(".nf", escaped(line), ".fi"));
+        } else {
+            lines.add(escaped(line));
+        }
+    }
+
+    /**
+     * {@code text} as it is to be read and copied. A dot at the beginning of a line would be a request, and plain quotes
+     * would be shown as typographic ones.
+     */
+    private static String escaped(String text) {
+        String escaped = text.replace("\\", "\\e")
+                .replace("-", "\\-")
+                .replace("'", "\\(aq")
+                .replace("`", "\\(ga")
+                .replace("^", "\\(ha")
+                .replace("~", "\\(ti");
+        return escaped.startsWith(".") ? "\\&" + escaped : escaped;
+    }
+}

@@ -1,0 +1,87 @@
+package dev.quorate.console.help;
+
+import dev.quorate.console.line.CommandCatalog;
+import dev.quorate.console.line.GlobalOptions;
+import dev.quorate.console.line.Usage;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes help as one Markdown document. */
+final class MarkdownReference {
+    private static final String CODE = "    ";
+
+    private final List<String> lines = new ArrayList<>();
+
+    private MarkdownReference() {}
+
+    static List<String> of(CommandCatalog catalog) {
+        MarkdownReference page = new MarkdownReference();
+        page.paragraph("# Quorate " + VersionCommands.own() + " reference");
+        HelpText.USAGE.forEach(page::text);
+        page.paragraph("## Tasks");
+        Task.all().forEach(page::task);
+        catalog.listedByGroup().forEach(page::group);
+        page.paragraph("## Options of every line");
+        page.flags(GlobalOptions.ALL);
+        return page.lines;
+    }
+
+    private void task(Task task) {
+        paragraph("### " + escaped(task.title()));
+        task.text().forEach(this::text);
+    }
+
+    private void group(String heading, List<CommandSpec> commands) {
+        paragraph("## " + escaped(heading));
+        commands.forEach(this::command);
+    }
+
+    private void command(CommandSpec command) {
+        paragraph("### " + command.words());
+        paragraph("`" + Usage.of(command) + "`");
+        paragraph(escaped(command.summary()) + ".");
+        command.details().lines().forEach(this::text);
+        gap();
+        command.arguments().forEach(argument -> item(Usage.of(argument), argument.description()));
+        flags(command.flags());
+    }
+
+    private void flags(List<Flag<?>> flags) {
+        flags.stream()
+                .filter(flag -> !flag.hidden())
+                .forEach(flag -> item(HelpText.label(flag).strip(), HelpText.description(flag)));
+    }
+
+    private void item(String term, String description) {
+        lines.add("- `" + term + "`: " + escaped(description));
+    }
+
+    /** An indented line is code, which needs an empty line between it and prose. */
+    private void text(String line) {
+        boolean code = line.startsWith("  ");
+        if (line.isBlank() || code != lines.getLast().startsWith(CODE)) {
+            gap();
+        }
+        if (!line.isBlank()) {
+            lines.add(code ? CODE + line.substring(2) : escaped(line));
+        }
+    }
+
+    private void paragraph(String text) {
+        gap();
+        lines.add(text);
+        gap();
+    }
+
+    private void gap() {
+        if (!lines.isEmpty() && !lines.getLast().isEmpty()) {
+            lines.add("");
+        }
+    }
+
+    private static String escaped(String text) {
+        return text.replaceAll("[\\\\`*_<>\\[\\]#~$&]|^[-+]", "\\\\$0");
+    }
+}

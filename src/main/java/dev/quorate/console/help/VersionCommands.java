@@ -1,0 +1,100 @@
+package dev.quorate.console.help;
+
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Compat;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/**
+ * The command {@code version}, which prints the same as etcdctl, because scripts read it. {@code quorate --version} prints
+ * the version of Quorate.
+ */
+public final class VersionCommands implements CommandGroup {
+
+    /** The release of etcdctl that commands, flags and output are compatible with. */
+    static final String ETCDCTL = "3.5.30";
+
+    static final String API = "3.5";
+
+    private static final Flag<Boolean> CLUSTER =
+            Flag.bool("cluster", "shows the version of each member, and what is known to be wrong with it");
+
+    private final Callable<View> versionsOfCluster;
+
+    /** @param versionsOfCluster asks the members for their versions */
+    public VersionCommands(Callable<View> versionsOfCluster) {
+        this.versionsOfCluster = versionsOfCluster;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("version", "Prints the compatible etcdctl version and the API version")
+                .example("version --cluster")
+                .answeredByMembers()
+                .details("quorate --version prints the version of Quorate itself.")
+                .flags(CLUSTER)
+                .runs(this::version));
+    }
+
+    private void version(Invocation line) throws Exception {
+        line.print(line.get(CLUSTER) ? versionsOfCluster.call() : new VersionView());
+    }
+
+    /** The version of this program. */
+    public static String own() {
+        String version = VersionCommands.class.getPackage().getImplementationVersion();
+        return version == null ? "development" : version;
+    }
+
+    /** The newest patch release of etcdctl whose output ours was compared with. */
+    private static String etcdctl(Compat compat) {
+        return switch (compat) {
+            case AUTO, V3_5 -> ETCDCTL;
+            case V3_6 -> "3.6.16";
+            case V3_7 -> "3.7.3";
+        };
+    }
+
+    private static String api(Compat compat) {
+        return compat == Compat.AUTO ? API : compat.word();
+    }
+
+    private record VersionView() implements View {
+        @Override
+        public Tree tree() {
+            return Tree.fields()
+                    .put("etcdctl version", ETCDCTL)
+                    .put("API version", API)
+                    .put("quorate version", own())
+                    .build();
+        }
+
+        @Override
+        public Table table() {
+            return new Table(List.of("ETCDCTL", "API", "QUORATE"), List.of(List.of(ETCDCTL, API, own())));
+        }
+
+        @Override
+        public void lines(LineSink out) {
+            out.line("etcdctl version: " + etcdctl(out.compat()));
+            out.line("API version: " + api(out.compat()));
+        }
+
+        @Override
+        public void fields(LineSink out) {
+            lines(out);
+        }
+
+        @Override
+        public boolean sameInEveryFormat() {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.quorate.console.jobs;
+
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.job.JobScope;
+import dev.quorate.base.time.WorkingClock;
+import dev.quorate.console.jobs.JobStatus.State;
+import dev.quorate.console.run.Outcome;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One line that runs in the background. */
+final class Job {
+
+    private final int number;
+    private final String cluster;
+    private final String line;
+    private final Clock clock;
+    private final Instant begin;
+    private final JobScope scope;
+    private final JobOutput output;
+    private final Consumer<Job> changed;
+    private volatile @Nullable Thread thread;
+    private volatile @Nullable End end;
+    private volatile boolean stopped;
+
+    private record End(int status, Instant time) {}
+
+    /**
+     * @param line without secrets
+     * @param changed is called when the job asks something or ends, unless it is in the foreground or was stopped
+     */
+    Job(int number, String cluster, String line, WorkingClock clock, Consumer<Job> changed) {
+        this.number = number;
+        this.cluster = cluster;
+        this.line = line;
+        this.clock = clock.real();
+        this.begin = this.clock.instant();
+        this.scope = new JobScope(clock.real(), clock);
+        this.changed = changed;
+        this.output = new JobOutput(this::announce);
+    }
+
+    int number() {
+        return number;
+    }
+
+    JobOutput output() {
+        return output;
+    }
+
+    void start(Supplier<Outcome> work) {
+        thread = Daemons.start("job " + number, () -> run(work));
+    }
+
+    private void run(Supplier<Outcome> work) {
+        int status = ExitCode.ERROR.status();
+        try {
+            status = scope.run(work).status();
+        } finally {
+            end = new End(status, clock.instant());
+            announce();
+            output.end();
+        }
+    }
+
+    private void announce() {
+        if (!output.isFollowed() && !stopped) {
+            changed.accept(this);
+        }
+    }
+
+    boolean isRunning() {
+        return end == null;
+    }
+
+    /** Interrupts it, as Ctrl-C does a line. */
+    void stop() {
+        Thread running = thread;
+        if (running != null && isRunning()) {
+            stopped = true;
+            running.interrupt();
+        }
+    }
+
+    /** Returns whether it has ended within {@code patience}. */
+    boolean await(Duration patience) throws InterruptedException {
+        Thread running = thread;
+        return running == null || running.join(patience);
+    }
+
+    JobStatus status() {
+        Optional<End> ended = Optional.ofNullable(end);
+        Duration elapsed = Duration.between(begin, ended.map(End::time).orElseGet(clock::instant));
+        return new JobStatus(number, cluster, line, state(ended), elapsed, scope.progress(), ended.map(End::status));
+    }
+
+    private State state(Optional<End> ended) {
+        if (stopped) {
+            return ended.isPresent() ? State.STOPPED : State.STOPPING;
+        }
+        if (ended.isPresent()) {
+            return ended.get().status() == 0 ? State.DONE : State.FAILED;
+        }
+        return output.question().isPresent() ? State.ASKING : State.RUNNING;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.quorate.console.jobs;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.console.run.LineInvocation;
+import dev.quorate.console.run.Streams;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands {@code jobs}, {@code fg} and {@code stop}. */
+public record JobCommands(Jobs jobs) implements CommandGroup {
+
+    private static final ValueType<Integer> NUMBER =
+            ValueType.of("job", word -> ValueTypes.COUNT.parse(word.replaceFirst("^%", "")));
+    private static final Argument<Optional<Integer>> JOB =
+            Argument.optional("job", NUMBER, "its number, as jobs lists it");
+
+    /** Whether {@code command} acts on a job, so that it has no meaning in a script. */
+    public static boolean actsOnJob(CommandSpec command) {
+        return command.arguments().contains(JOB);
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("jobs", "Lists the lines that run in the background, with their progress")
+                        .details("""
+    At the prompt, a line that ends with & becomes a job. It stays with the cluster that it was started on. \
+    Its questions and its last MiB of output wait for fg. Jobs end with the console; a plan continues \
+    where it was when you run its line again.
+
+      jobs
+      every 1s jobs
+    """)
+                        .runs(line -> line.print(new JobsView(jobs.all()))),
+                onJob("fg", "Shows the output of a job and asks its questions")
+                        .details("""
+    Ctrl-Z returns to the prompt while the job continues. Ctrl-C stops the job. Without a number, \
+    takes the job that needs an answer, or else the newest.
+
+      fg 1
+    """)
+                        .runs(this::foreground),
+                onJob("stop", "Stops a job, as Ctrl-C stops a line")
+                        .details("""
+    The number may be left out if only one job is running.
+
+      stop 1
+    """)
+                        .runs(this::stop));
+    }
+
+    private static CommandSpec.Builder onJob(String words, String summary) {
+        return CommandSpec.named(words, summary).arguments(JOB).foregroundOnly().inScripts(_ -> {
+            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "scripts have no jobs", "type it at the prompt");
+        });
+    }
+
+    private void foreground(Invocation line) throws IOException, InterruptedException {
+        Job job = line.get(JOB).map(jobs::numbered).orElseGet(jobs::next);
+        if (new AttachedJob(job, terminal(line, job)).follow()) {
+            jobs.forget(job);
+            requireDone(job.status());
+        }
+    }
+
+    /** The end of a pipe's reader interrupts the line like Ctrl-C, and must not stop a job. */
+    private static Streams terminal(Invocation line, Job job) {
+        Streams streams = LineInvocation.streams(line);
+        if (job.isRunning() && !streams.surface().terminal()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "the output of a running job cannot be redirected",
+                    "redirect it when it starts: LINE > FILE &");
+        }
+        return streams;
+    }
+
+    private static void requireDone(JobStatus job) {
+        if (job.state() == JobStatus.State.STOPPED) {
+            throw new OperatorException(Failure.INTERRUPTION);
+        }
+        int status = job.exitStatus().orElseThrow();
+        if (status != 0) {
+            throw OperatorException.passingOn(status, "job " + job.number() + " ended with exit " + status);
+        }
+    }
+
+    private void stop(Invocation line) throws InterruptedException {
+        Job job = line.get(JOB).map(jobs::numbered).orElseGet(jobs::only);
+        if (line.dryRun()) {
+            line.note("dry run: would stop job " + job.number());
+            return;
+        }
+        job.stop();
+        if (!job.await(Jobs.PATIENCE)) {
+            throw OperatorException.of(ExitCode.ERROR, "job " + job.number() + " has not ended yet", "fg waits for it");
+        }
+        line.note(Jobs.notice(job));
+    }
+}

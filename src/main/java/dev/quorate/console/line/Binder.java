@@ -1,0 +1,340 @@
+package dev.quorate.console.line;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.TypedWords;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.SettingValues;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Binds the words of a line to a command and its values. Unknown, missing and surplus words and invalid values are refused
+ * before anything runs. A group without a subcommand runs {@code help} for that group, and {@code --help} runs it for the
+ * command it is given with.
+ */
+public final class Binder {
+
+    private final CommandCatalog catalog;
+
+    public Binder(CommandCatalog catalog) {
+        this.catalog = catalog;
+    }
+
+    public CommandCatalog catalog() {
+        return catalog;
+    }
+
+    /** @throws BindException with the invalid word */
+    public ParsedLine bind(SourceText line) throws BindException {
+        BindFaults.refuseIfMeantForShell(line, catalog.root());
+        Optional<LegacySpellings.Rewritten> old = LegacySpellings.rewrite(line, catalog);
+        ParsedLine bound = old.isPresent()
+                ? bindAsSpelled(old.get().line()).withRemark(old.get().remark())
+                : bindAsSpelled(line);
+        if (line.background()
+                && (bound.command().foregroundOnly() || bound.command().changesSession())) {
+            throw new BindException(
+                    line.words().getFirst(),
+                    bound.command().words() + " cannot run in the background",
+                    "leave out the &");
+        }
+        return bound;
+    }
+
+    /** The options the program was started with, or empty if {@code line} contains more than options. */
+    public Optional<ParsedLine> bindStart(SourceText line) throws BindException {
+        Scan scan = new Scan(catalog.root(), StartOptions.SPEC.flags(), UnknownWords.REFUSED);
+        try {
+            scan.all(line.words());
+        } catch (BindException e) {
+            return Optional.empty();
+        }
+        if (scan.node() != catalog.root() || asksForHelp(scan)) {
+            return Optional.empty();
+        }
+        if (scan.awaiting().isPresent()) {
+            throw BindFaults.missingValue(scan.awaiting().get());
+        }
+        return Optional.of(bind(line, StartOptions.SPEC, scan));
+    }
+
+    /**
+     * Binds a line that is part of another line, by the same rules.
+     *
+     * @throws OperatorException if it is not a valid line for one of {@code commands}
+     */
+    public static ParsedLine within(List<CommandSpec> commands, List<String> words) {
+        try {
+            return new Binder(new CommandCatalog(commands)).bind(SourceText.ofArguments(words));
+        } catch (BindException e) {
+            throw e.asFailure();
+        }
+    }
+
+    private ParsedLine bindAsSpelled(SourceText line) throws BindException {
+        Scan scan = new Scan(catalog.root()).all(line.words());
+        Optional<CommandSpec> help = catalog.find("help");
+        if (help.isPresent() && asksForHelp(scan)) {
+            return help(line, help.get(), scan);
+        }
+        if (scan.awaiting().isPresent()) {
+            throw BindFaults.missingValue(scan.awaiting().get());
+        }
+        Optional<CommandSpec> command = scan.node().command();
+        if (command.isPresent()) {
+            return bind(line, command.get(), scan);
+        }
+        if (help.isEmpty() || scan.node() == catalog.root()) {
+            throw BindFaults.noCommand(line.words().getFirst());
+        }
+        givenByFlag(List.of(), scan);
+        return help(line, help.get(), scan);
+    }
+
+    private static ParsedLine bind(SourceText line, CommandSpec command, Scan scan) throws BindException {
+        Map<Flag<?>, Object> flags = new LinkedHashMap<>();
+        SettingValues settings = SettingValues.NONE;
+        for (Map.Entry<Flag<?>, List<Scan.Given>> entry :
+                givenByFlag(command.flags(), scan).entrySet()) {
+            List<String> words = values(entry.getValue());
+            if (entry.getKey() == GlobalOptions.AT && !command.answeredByMembers()) {
+                throw BindFaults.notForMembers(entry.getValue().getLast().word(), command);
+            }
+            if (entry.getValue().stream().anyMatch(given -> given.holder().isOpen())) {
+                flags.put(entry.getKey(), OpenValueException.UNKNOWN);
+                continue;
+            }
+            flags.put(
+                    entry.getKey(),
+                    value(entry.getKey(), words, entry.getValue().getLast()));
+            settings = GlobalOptions.add(settings, entry.getKey(), words);
+        }
+        if (line.input().isPresent() && !command.readsInput()) {
+            throw BindFaults.readsNoInput(line.words().getFirst(), command);
+        }
+        Map<Argument<?>, Object> arguments =
+                arguments(command, scan.positionals(), line.words().getLast());
+        ParsedLine parsed = new ParsedLine(
+                line,
+                command,
+                flags,
+                arguments,
+                settings,
+                scan.positionals(),
+                scan.wordsAfterDashes(),
+                pipeline(line),
+                Optional.empty());
+        checkFilters(parsed);
+        checkVariables(parsed);
+        return parsed;
+    }
+
+    /** Refuses filters if the command changes something. What depends on variables is checked when the line runs. */
+    private static void checkFilters(ParsedLine line) throws BindException {
+        Optional<LinePart> filter = line.source().parts().stream()
+                .filter(part -> part.kind() == LinePart.Kind.FILTER)
+                .findFirst();
+        try {
+            if (filter.isPresent() && line.command().effectOf().apply(line) != Effect.READS) {
+                throw BindFaults.notForFilters(filter.get(), line.command());
+            }
+        } catch (OpenValueException _) {
+            return;
+        } catch (OperatorException e) {
+            throw BindException.of(e, line.source().words().getFirst());
+        }
+    }
+
+    /** Refuses values that could add a flag, a key or a command to a text that is parsed again. */
+    private static void checkVariables(ParsedLine line) throws BindException {
+        if (!line.source().reshaped()) {
+            return;
+        }
+        try {
+            if (line.command().reparses().test(line)) {
+                throw BindFaults.reshapingValue(line.source().words().getFirst(), line.command());
+            }
+        } catch (OpenValueException _) {
+            return;
+        }
+    }
+
+    private static Pipeline pipeline(SourceText line) throws BindException {
+        boolean open =
+                line.parts().stream().flatMap(part -> part.words().stream()).anyMatch(Word::isOpen);
+        return open ? Pipeline.NONE : Pipeline.of(line.parts());
+    }
+
+    private static boolean asksForHelp(Scan scan) {
+        for (Scan.Given given : scan.given()) {
+            if (given.flag() == GlobalOptions.HELP && given.value().equals("true")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private ParsedLine help(SourceText line, CommandSpec help, Scan scan) throws BindException {
+        List<String> words = scan.node() == catalog.root()
+                ? List.of()
+                : List.of(scan.node().path().split(" "));
+        Argument<?> topic = help.arguments().getFirst();
+        return new ParsedLine(
+                line,
+                help,
+                Map.of(),
+                Map.of(topic, words),
+                SettingValues.NONE,
+                List.of(),
+                List.of(),
+                Pipeline.of(line.parts()),
+                Optional.empty());
+    }
+
+    private static Map<Flag<?>, List<Scan.Given>> givenByFlag(List<Flag<?>> own, Scan scan) throws BindException {
+        Map<Flag<?>, List<Scan.Given>> given = new LinkedHashMap<>();
+        for (Scan.Given one : scan.given()) {
+            Flag<?> meant =
+                    Scan.meant(own, one).orElseThrow(() -> BindFaults.unknownFlag(scan.node(), one.word(), one.name()));
+            given.computeIfAbsent(meant, flag -> new ArrayList<>()).add(one);
+        }
+        return given;
+    }
+
+    private static List<String> values(List<Scan.Given> given) {
+        List<String> words = new ArrayList<>();
+        for (Scan.Given one : given) {
+            words.add(
+                    one.holder().text().equals(one.value())
+                            ? one.holder().as(one.flag().type())
+                            : one.value());
+        }
+        return words;
+    }
+
+    private static Object value(Flag<?> flag, List<String> words, Scan.Given last) throws BindException {
+        boolean setting = GlobalOptions.setting(flag).isPresent();
+        if (setting && flag.type().equals(ValueTypes.FILE) && last.value().isEmpty()) {
+            throw BindFaults.badFlagValue(last, "it names no file");
+        }
+        try {
+            return flag.parse(words);
+        } catch (BadValueException e) {
+            throw BindFaults.badFlagValue(last, e.getMessage());
+        }
+    }
+
+    private static Map<Argument<?>, Object> arguments(CommandSpec command, List<Word> words, Word last)
+            throws BindException {
+        Map<Argument<?>, Object> values = new LinkedHashMap<>();
+        int next = 0;
+        for (Argument<?> argument : command.arguments()) {
+            int end = next + argument.takes(words.size() - next);
+            if (end - next < argument.least()) {
+                throw BindFaults.missingArgument(last, command, argument);
+            }
+            values.put(argument, value(command, argument, words.subList(next, end), last));
+            next = end;
+        }
+        if (next < words.size()) {
+            throw BindFaults.surplusArgument(words, next, command);
+        }
+        return values;
+    }
+
+    private static Object value(CommandSpec command, Argument<?> argument, List<Word> words, Word last)
+            throws BindException {
+        if (words.stream().anyMatch(Word::isOpen)) {
+            return OpenValueException.UNKNOWN;
+        }
+        List<String> texts = new ArrayList<>();
+        for (Word word : words) {
+            texts.add(word.as(argument.type()));
+        }
+        try {
+            return argument.parse(texts);
+        } catch (BadValueException e) {
+            throw BindFaults.badArgument(words.isEmpty() ? last : words.getLast(), command, argument, e.getMessage());
+        }
+    }
+
+    /** The command's own flags on {@code line}, each with the words that it was given. */
+    public Map<Flag<?>, List<String>> flagWords(ParsedLine line) {
+        try {
+            Map<Flag<?>, List<String>> words = new LinkedHashMap<>();
+            givenByFlag(
+                            line.command().flags(),
+                            new Scan(catalog.root()).all(line.source().words()))
+                    .forEach((flag, given) -> words.put(flag, values(given)));
+            words.keySet().retainAll(line.command().flags());
+            return words;
+        } catch (BindException e) {
+            throw e.asFailure();
+        }
+    }
+
+    /** The node of the command tree that {@code words} name. Abbreviations are allowed, as in any line. */
+    public CommandNode place(List<String> words) {
+        try {
+            Scan scan =
+                    new Scan(catalog.root()).all(SourceText.ofArguments(words).words());
+            if (!scan.positionals().isEmpty()) {
+                throw BindFaults.unknownCommand(scan.node(), scan.positionals().getFirst());
+            }
+            return scan.node();
+        } catch (BindException e) {
+            throw e.asFailure();
+        }
+    }
+
+    /**
+     * The session settings that the global options in {@code words}, the beginning of a line, make; none if the words are
+     * invalid.
+     */
+    public SettingValues settings(List<Word> words) {
+        try {
+            Scan scan = new Scan(catalog.root()).all(words);
+            List<Flag<?>> own = scan.node().command().map(CommandSpec::flags).orElse(List.of());
+            SettingValues settings = SettingValues.NONE;
+            for (Map.Entry<Flag<?>, List<Scan.Given>> entry :
+                    givenByFlag(own, scan).entrySet()) {
+                settings = GlobalOptions.add(settings, entry.getKey(), values(entry.getValue()));
+            }
+            return settings;
+        } catch (BindException e) {
+            return SettingValues.NONE;
+        }
+    }
+
+    /**
+     * What may follow {@code before}, the words to the left of the cursor, without the word being typed.
+     *
+     * @param typed the part of that word to the left of the cursor
+     */
+    public Expectation expect(List<Word> before, String typed) {
+        try {
+            Scan scan = new Scan(catalog.root()).all(before);
+            return scan.inInnerLine() ? expect(scan.innerLine(), typed) : Expectation.of(scan, typed);
+        } catch (BindException e) {
+            return Expectation.nothing();
+        }
+    }
+
+    /** The arguments and own flags in {@code before}, the beginning of a line; none if the words are invalid. */
+    public TypedWords typed(List<Word> before) {
+        try {
+            Scan scan = new Scan(catalog.root()).all(before);
+            return scan.inInnerLine() ? typed(scan.innerLine()) : scan.typed();
+        } catch (BindException e) {
+            return TypedWords.NONE;
+        }
+    }
+}

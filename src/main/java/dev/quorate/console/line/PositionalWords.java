@@ -1,0 +1,23 @@
+package dev.quorate.console.line;
+
+import dev.quorate.kernel.command.Values;
+import java.util.List;
+
+/** A bound line that keeps the words of its arguments, for a command to which their quotes matter. */
+public interface PositionalWords extends Values {
+
+    List<Word> positionals();
+
+    @Override
+    default boolean endsWithBareWord() {
+        return !positionals().isEmpty() && positionals().getLast().isBare();
+    }
+
+    /** The words of {@code line}, which was bound by the {@link Binder}. */
+    static List<Word> of(Values line) {
+        if (line instanceof PositionalWords bound) {
+            return bound.positionals();
+        }
+        throw new IllegalArgumentException(line.command().words() + " runs in the shell only");
+    }
+}

@@ -1,0 +1,190 @@
+package dev.quorate.console.line;
+
+import dev.quorate.console.line.Lexed.Unfinished;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Secrecy;
+import dev.quorate.kernel.output.RawText;
+import dev.quorate.session.audit.SecretRule;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the words of a line that hold a secret, and the text to show instead, from the declaration of its command. It reads
+ * a line as the {@link Binder} does. An invalid line may hold secrets too, so its unknown words are replaced with what was
+ * probably meant.
+ *
+ * @param rule decides by its key whether a value is secret
+ * @param lengths whether every value is replaced by its length
+ */
+public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengths) {
+
+    /** How to show surplus arguments of {@code command}. They may be secret: a password may follow a user name. */
+    public static Secrecy ofSurplus(CommandSpec command) {
+        if (command.arguments().isEmpty()) {
+            return Secrecy.NONE;
+        }
+        Secrecy last = command.arguments().getLast().type().secrecy();
+        return last.equals(Secrecy.LOGIN) ? Secrecy.SECRET : last;
+    }
+
+    /**
+     * {@code text}, which may be several lines, without its secrets. It ends before a here-document that may hold one,
+     * because the line or the document has a name like one.
+     */
+    public String without(String text) {
+        Lexed lexed = Lexer.lex(text);
+        boolean open =
+                lexed.unfinished().filter(Unfinished.HERE_DOCUMENT::equals).isPresent();
+        for (SourceText line : lexed.lines()) {
+            int end = text.indexOf('\n', line.words().getLast().end());
+            Optional<String> below = open && end >= 0 ? Optional.of(text.substring(end)) : line.input();
+            if (end >= 0
+                    && below.filter(document -> rule.hides(line.text() + "\n" + document))
+                            .isPresent()) {
+                return without(text.substring(0, end)) + "\n" + Secrecy.HIDDEN;
+            }
+        }
+        return without(text, lexed.lines());
+    }
+
+    private String without(String text, List<SourceText> lines) {
+        List<Word> words = new ArrayList<>();
+        Map<Word, String> shown = new HashMap<>();
+        for (SourceText line : lines) {
+            words.addAll(line.words());
+            shown.putAll(of(line));
+            for (Word command : line.shellCommands()) {
+                words.add(command);
+                shown.put(command, ofShell(command));
+            }
+        }
+        StringBuilder safe = new StringBuilder(text);
+        for (Word word : words.reversed()) {
+            String written = shown.getOrDefault(word, word.text());
+            if (!word.text().equals(written)) {
+                safe.replace(word.start(), word.end(), written);
+            }
+        }
+        return safe.toString();
+    }
+
+    String ofShell(Word command) {
+        return Secrecy.SHELL.shown(command.text(), new Place("", this));
+    }
+
+    /** The text to show for each word of {@code line}, except for the command words of an old spelling. */
+    public Map<Word, String> of(SourceText line) {
+        return of(LegacySpellings.rewrite(line, catalog)
+                .map(LegacySpellings.Rewritten::line)
+                .orElse(line)
+                .words());
+    }
+
+    private Map<Word, String> of(List<Word> words) {
+        Map<Word, String> shown = of(words, new GuessedWords(true));
+        of(words, new GuessedWords(false))
+                .forEach((word, text) -> shown.merge(word, text, (one, other) -> lesser(word, one, other)));
+        return shown;
+    }
+
+    private static String lesser(Word word, String one, String other) {
+        return one.equals(word.text()) || other.equals(Secrecy.HIDDEN) ? other : one;
+    }
+
+    private Map<Word, String> of(List<Word> words, GuessedWords unknown) {
+        Map<Word, String> shown = new HashMap<>();
+        words.forEach(word -> shown.put(word, Secrecy.NONE.shown(word.text())));
+        Scan scan = scan(words, unknown);
+        List<Flag<?>> own = scan.node().command().map(CommandSpec::flags).orElse(List.of());
+        for (Scan.Given given : scan.given()) {
+            Flag<?> flag = Scan.meant(own, given).orElse(given.flag());
+            if (flag.takesWord()) {
+                shown.put(given.holder(), shown(flag, given));
+            }
+        }
+        scan.node().command().ifPresent(command -> arguments(command, scan, shown));
+        return shown;
+    }
+
+    private Scan scan(List<Word> words, GuessedWords unknown) {
+        try {
+            return new Scan(catalog.root(), StartOptions.flags(), unknown).all(words);
+        } catch (BindException e) {
+            throw new IllegalStateException("a guess refused a word", e);
+        }
+    }
+
+    /** The text to show for {@code value} of {@code flag}. */
+    public String of(Flag<?> flag, String value) {
+        return flag.type().secrecy().shown(value, new Place("", this));
+    }
+
+    private String shown(Flag<?> flag, Scan.Given given) {
+        String text = given.holder().text();
+        return text.substring(0, text.length() - given.value().length()) + of(flag, given.value());
+    }
+
+    private void arguments(CommandSpec command, Scan scan, Map<Word, String> shown) {
+        List<Word> words = scan.positionals();
+        int next = 0;
+        for (Argument<?> argument : command.arguments()) {
+            int end = next + argument.takes(words.size() - next);
+            Secrecy secrecy = argument.type().secrecy();
+            show(words, next, end, secrecy, shown);
+            if (secrecy.equals(Secrecy.PROGRAM)) {
+                int program =
+                        scan.dashes() ? words.size() - scan.wordsAfterDashes().size() : next;
+                shown.putAll(of(words.subList(Math.max(next, program), end)));
+                words.subList(next, end).forEach(word -> shown.computeIfPresent(word, this::asCommandLine));
+            }
+            next = end;
+        }
+        show(words, next, words.size(), ofSurplus(command), shown);
+    }
+
+    /** A word of another program may be a whole command line, as in {@code host exec 'etcdctl --user a:b get c'}. */
+    private String asCommandLine(Word word, String shown) {
+        if (word.text().chars().noneMatch(Character::isWhitespace) || shown.equals(length(word.text()))) {
+            return shown;
+        }
+        String safe = Secrecy.SHELL.shown(without(shown));
+        return lengths || safe.equals(shown) ? safe : Secrecy.HIDDEN;
+    }
+
+    private void show(List<Word> words, int start, int end, Secrecy secrecy, Map<Word, String> shown) {
+        for (int index = start; index < end; index++) {
+            String before = String.join(
+                    " ", words.subList(0, index).stream().map(Word::text).toList());
+            Word word = words.get(index);
+            boolean compared = lengths && word.quoted() && secrecy.equals(Secrecy.CONDITION);
+            shown.put(word, compared ? length(word.text()) : secrecy.shown(word.text(), new Place(before, this)));
+        }
+    }
+
+    /** The length of {@code value}, as shown in its place. */
+    public static String length(String value) {
+        return "(" + RawText.bytes(value).length + " bytes)";
+    }
+
+    private record Place(String before, SecretWords words) implements Secrecy.Line {
+
+        @Override
+        public String value(String key, String value) {
+            if (words.lengths) {
+                return length(value);
+            }
+            return words.rule.hides(key) ? Secrecy.HIDDEN : Secrecy.NONE.shown(value);
+        }
+
+        @Override
+        public String lines(String text) {
+            String shown = words.without(text);
+            return words.lengths || shown.equals(text) ? shown : Secrecy.HIDDEN;
+        }
+    }
+}

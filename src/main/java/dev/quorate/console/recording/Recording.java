@@ -1,0 +1,128 @@
+package dev.quorate.console.recording;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.console.line.SafeText;
+import dev.quorate.console.line.SourceText;
+import dev.quorate.console.run.Outcome;
+import dev.quorate.console.run.Streams;
+import dev.quorate.session.Sessions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the lines of the console to a script, from {@code record start} to {@code record stop}. */
+public final class Recording {
+
+    private final Sessions sessions;
+    private final Clock clock;
+    private final Supplier<SafeText> safeText;
+    private final UnaryOperator<String> names;
+
+    private volatile @Nullable Path file;
+    private int secrets;
+
+    /**
+     * @param safeText writes lines without their secrets
+     * @param names replaces the ids of members in a line by their names
+     */
+    public Recording(Sessions sessions, Clock clock, Supplier<SafeText> safeText, UnaryOperator<String> names) {
+        this.sessions = sessions;
+        this.clock = clock;
+        this.safeText = safeText;
+        this.names = names;
+    }
+
+    /** @throws OperatorException if a recording is running, or {@code to} exists or cannot be written */
+    void start(Path to) {
+        if (file != null) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT, "lines are already recorded in " + file, "record stop ends this recording");
+        }
+        String cluster = sessions.current().cluster().map(name -> " on " + name).orElse("");
+        String begin = "# Recorded%s at %s. To run it again: quorate run FILE\n"
+                .formatted(cluster, clock.instant().truncatedTo(ChronoUnit.SECONDS));
+        try {
+            PrivateFiles.write(to, begin.getBytes(StandardCharsets.UTF_8));
+        } catch (FileAlreadyExistsException e) {
+            throw new OperatorException(new Failure(to + " exists already", "name a new file", ExitCode.IO), e);
+        } catch (NoSuchFileException e) {
+            throw new OperatorException(Failure.of(ExitCode.IO, "no folder " + to.getParent()), e);
+        } catch (AccessDeniedException e) {
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + to + ": permission denied"), e);
+        } catch (IOException e) {
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + to + ": " + e.getMessage()), e);
+        }
+        file = to;
+        secrets = 0;
+    }
+
+    /** Ends the recording and returns its file. */
+    Path stop() {
+        Path recorded = Optional.ofNullable(file)
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT, "nothing is recorded", "start with record start FILE"));
+        file = null;
+        return recorded;
+    }
+
+    /**
+     * Runs {@code line} and adds it to the recording, if there is one. A job or a line that failed is added as a comment.
+     *
+     * @param error receives the reason if the recording cannot go on
+     */
+    public Outcome of(SourceText line, Streams.Talk error, Supplier<Outcome> run) {
+        if (file == null) {
+            return run.get();
+        }
+        String shown = names.apply(
+                safeText.get().of(line.text(), sessions.current().options().secrets()));
+        boolean secretInput = hasSecretInput(line);
+        Outcome outcome = run.get();
+        Path to = file;
+        if (to != null && !outcome.leave()) {
+            try {
+                PrivateFiles.append(to, added(line, shown, secretInput, outcome));
+            } catch (IOException e) {
+                file = null;
+                error.line("the recording has ended, as " + to + " cannot be written: " + e.getMessage());
+            }
+        }
+        return outcome;
+    }
+
+    /** Whether the here-document of {@code line} may hold a secret, because it or the line has a name like one. */
+    private boolean hasSecretInput(SourceText line) {
+        return line.input()
+                .filter(input -> sessions.current().options().secrets().hides(line.text() + "\n" + input))
+                .isPresent();
+    }
+
+    private String added(SourceText line, String shown, boolean secretInput, Outcome outcome) {
+        RecordedText recorded = RecordedText.of(line, shown, secretInput, secrets + 1);
+        secrets += recorded.secrets().size();
+        StringBuilder text = new StringBuilder();
+        recorded.secrets().forEach(name -> text.append("# Needs a secret in the environment: export " + name + "\n"));
+        if (outcome.succeeded() && !line.background()) {
+            text.append(recorded.text()).append('\n');
+        } else {
+            text.append(
+                    outcome.succeeded()
+                            ? "# Started in the background:\n"
+                            : "# Failed with status " + outcome.status() + ":\n");
+            recorded.text().lines().forEach(each -> text.append("#   " + each + "\n"));
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.quorate.console.repeat;
+
+import dev.quorate.console.line.Binder;
+import dev.quorate.console.run.LineExecutor;
+import dev.quorate.console.run.LineInvocation;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.ConsoleFlags;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.LiveScreen;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The command {@code every}. */
+public final class EveryCommands implements CommandGroup {
+
+    private static final Argument<Duration> INTERVAL = Argument.required(
+            "interval", ValueType.of("duration", EveryCommands::interval), "time between two runs: 2s, 1m");
+    private static final Argument<List<String>> LINE =
+            Argument.line("line", "any line that only reads, with its options");
+    private static final Flag<Optional<Integer>> COUNT = Flag.optional(
+                    "count", ValueTypes.COUNT, "number of runs, printed one after another")
+            .shortName('n');
+
+    private static final Duration LIVE_INTERVAL = Duration.ofSeconds(1);
+
+    private final Supplier<Binder> binder;
+    private final Supplier<LineExecutor> executor;
+    private final Clock clock;
+
+    /** The suppliers are called when a line runs: both objects need the list of commands, which includes this one. */
+    public EveryCommands(Supplier<Binder> binder, Supplier<LineExecutor> executor, Clock clock) {
+        this.binder = binder;
+        this.executor = executor;
+        this.clock = clock;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("every", "Runs a line repeatedly and marks what has changed")
+                .notRepeatable()
+                .details("""
+                    Repeats only commands that change nothing, until you press q or Ctrl-C. Without a terminal, or with --count, \
+                    the results are printed one after another, and the times go to standard error. Put options of every itself \
+                    before the interval.
+
+                      every 2s status
+                      every 10s get /config --prefix
+                      every --count 3 1s endpoint health\
+                    """)
+                .arguments(INTERVAL, LINE)
+                .flags(COUNT)
+                .inScripts(line -> RepeatedLine.bind(binder.get(), line.get(LINE)))
+                .runs(this::repeat));
+    }
+
+    /** {@code command}, which repeats itself if it declares {@code --live} and a line has it. A dry run runs once. */
+    public CommandSpec live(CommandSpec command) {
+        if (!command.flags().contains(ConsoleFlags.LIVE)) {
+            return command;
+        }
+        return command.handledBy(line -> {
+            if (line.get(ConsoleFlags.LIVE) && !line.dryRun()) {
+                repeatItself(line);
+            } else {
+                command.handler().run(line);
+            }
+        });
+    }
+
+    private void repeatItself(Invocation line) throws InterruptedException {
+        RepeatedLine repeated = new RepeatedLine(
+                LineInvocation.without(line, ConsoleFlags.LIVE),
+                line.command().words(),
+                executor.get(),
+                LineInvocation.streamsBeforeFilters(line));
+        show(line, repeated, LIVE_INTERVAL, Optional.empty());
+    }
+
+    private void repeat(Invocation line) throws InterruptedException {
+        RepeatedLine repeated = new RepeatedLine(
+                LineInvocation.filtered(line, RepeatedLine.bind(binder.get(), line.get(LINE))),
+                RepeatedLine.shown(binder.get(), line.get(LINE)),
+                executor.get(),
+                LineInvocation.streamsBeforeFilters(line));
+        show(line, repeated, line.get(INTERVAL), line.get(COUNT));
+    }
+
+    private void show(Invocation line, RepeatedLine repeated, Duration interval, Optional<Integer> count)
+            throws InterruptedException {
+        Optional<LiveScreen> screen = count.isEmpty() ? line.openScreen() : Optional.empty();
+        if (screen.isPresent()) {
+            new LiveRepetition(repeated, interval, clock).run(screen.get());
+        } else {
+            new PrintedRepetition(repeated, interval, clock).run(count, line::note);
+        }
+    }
+
+    private static Duration interval(String word) throws BadValueException {
+        Duration interval = ValueTypes.DURATION.parse(word);
+        if (!interval.isPositive()) {
+            throw new BadValueException("must be more than 0");
+        }
+        return interval;
+    }
+}

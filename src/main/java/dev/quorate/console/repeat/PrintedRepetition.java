@@ -1,0 +1,32 @@
+package dev.quorate.console.repeat;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Sleeper;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Prints the results of a line one after another. */
+record PrintedRepetition(RepeatedLine line, Duration interval, Clock clock) {
+
+    /**
+     * @param count how often to run the line; empty for no end
+     * @param times takes the time of each run
+     * @throws OperatorException if the last run failed
+     */
+    void run(Optional<Integer> count, Consumer<String> times) throws InterruptedException {
+        Optional<OperatorException> failure = Optional.empty();
+        for (int done = 0; count.isEmpty() || done < count.get(); done++) {
+            if (done > 0) {
+                Sleeper.real().sleep(interval);
+            }
+            times.accept(clock.instant().truncatedTo(ChronoUnit.SECONDS) + " " + line.text());
+            failure = line.print();
+        }
+        if (failure.isPresent()) {
+            throw OperatorException.passingOn(failure.get().exitStatus(), "the last run failed");
+        }
+    }
+}

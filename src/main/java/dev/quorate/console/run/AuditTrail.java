@@ -1,0 +1,113 @@
+package dev.quorate.console.run;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.console.line.ParsedLine;
+import dev.quorate.console.line.SafeText;
+import dev.quorate.kernel.command.ChangeTarget;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.session.Session;
+import dev.quorate.session.audit.AuditEvent;
+import dev.quorate.session.audit.Auditor;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Records command lines in the audit log. */
+public final class AuditTrail {
+
+    /** The work of a line. */
+    interface Work {
+
+        void run() throws Exception;
+    }
+
+    /** A line that only reads is not recorded again for this long while it repeats, as under {@code every}. */
+    private static final Duration REPETITION = Duration.ofMinutes(1);
+
+    private record Recorded(String cluster, AuditEvent event, int status) {}
+
+    private final Auditor auditor;
+    private final SafeText text;
+    private @Nullable Recorded last;
+    private Instant lastTime = Instant.MIN;
+    private boolean complained;
+
+    /** @param text writes lines without their secrets */
+    public AuditTrail(Auditor auditor, SafeText text) {
+        this.auditor = auditor;
+        this.text = text;
+    }
+
+    /** Runs {@code work} and records it. Hidden commands that only read, such as completion, are not recorded. */
+    void around(ParsedLine line, Session session, Streams.Talk error, Work work) throws Exception {
+        Effect effect = line.command().effectOf().apply(line);
+        boolean reads = effect == Effect.READS || session.options().dryRun();
+        if (reads && line.command().hidden()) {
+            work.run();
+            return;
+        }
+        AuditEvent.Kind kind = reads ? AuditEvent.Kind.READ : AuditEvent.Kind.CHANGE;
+        String cluster = reads ? session.shownName() : changedCluster(line, session);
+        Instant start = auditor.clock().instant();
+        String shown = text.withoutValues(line.source());
+        if (!reads && effect == Effect.DESTROYS) {
+            recordChange(
+                    start, new Recorded(cluster, AuditEvent.of(AuditEvent.Kind.START, shown, List.of()), 0), error);
+        }
+        int status = 1;
+        try {
+            work.run();
+            status = 0;
+        } catch (Exception e) {
+            status = statusOf(e);
+            throw e;
+        } finally {
+            record(start, new Recorded(cluster, AuditEvent.of(kind, shown, List.of()), status), error);
+        }
+    }
+
+    private static int statusOf(Exception thrown) {
+        return switch (thrown) {
+            case LeaveException leave -> leave.status();
+            case BrokenPipeException _ -> BrokenPipeException.STATUS;
+            default -> new FailureReporter().explain(thrown).exitStatus();
+        };
+    }
+
+    private synchronized void record(Instant start, Recorded line, Streams.Talk error) {
+        if (line.event().kind() == AuditEvent.Kind.CHANGE) {
+            recordChange(start, line, error);
+        } else if (line.equals(last) && start.isBefore(lastTime.plus(REPETITION))) {
+            return;
+        } else {
+            auditor.recordIfPossible(start, line.cluster(), line.event(), line.status());
+        }
+        last = line;
+        lastTime = start;
+    }
+
+    private synchronized void recordChange(Instant start, Recorded line, Streams.Talk error) {
+        try {
+            auditor.record(start, line.cluster(), line.event(), line.status());
+        } catch (IOException e) {
+            if (!complained) {
+                error.line("Warning: the audit log cannot be written: " + e.getMessage());
+                complained = true;
+            }
+        }
+    }
+
+    /** The cluster that the line changes, which need not be the one in use. */
+    private static String changedCluster(ParsedLine line, Session session) {
+        try {
+            return line.command().changes().apply(line) instanceof ChangeTarget.Named(String name)
+                    ? name
+                    : session.shownName();
+        } catch (OperatorException e) {
+            // The line names a cluster file that cannot be read, which the command reports.
+            return session.shownName();
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.quorate.console.run;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.EndOfInputException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.InvalidPathException;
+
+/** Reports all failures on standard error: what happened, what to do next, and with {@code --debug} the stack trace. */
+public final class FailureReporter {
+
+    /** Converts {@code thrown} to a failure with a message for the operator. */
+    public OperatorException explain(Throwable thrown) {
+        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+            if (cause instanceof OperatorException known) {
+                return known;
+            }
+            if (cause instanceof InvalidPathException) {
+                return OperatorException.of(ExitCode.BAD_ARGUMENTS, "not a valid file name: " + cause.getMessage());
+            }
+            if (cause instanceof VirtualMachineError error) {
+                return new OperatorException(exhausted(error), thrown);
+            }
+        }
+        if (thrown instanceof EndOfInputException) {
+            return OperatorException.of(
+                    ExitCode.INVALID_INPUT, "standard input has ended, an answer was expected", "pipe it in");
+        }
+        if (thrown instanceof InterruptedException) {
+            return new OperatorException(Failure.INTERRUPTION, thrown);
+        }
+        Failure internal = Failure.of(ExitCode.ERROR, "internal error: " + oneLine(thrown))
+                .withHint("this is a bug in quorate: run it again with --debug and report the output");
+        return new OperatorException(internal, thrown);
+    }
+
+    /** Describes an error of the virtual machine, such as running out of memory or stack while reading input. */
+    private static Failure exhausted(VirtualMachineError error) {
+        if (error instanceof OutOfMemoryError) {
+            return Failure.of(ExitCode.ERROR, "out of memory: the input or the answer of this line is too large")
+                    .withHint("request less at a time, such as with --limit, or set QUORATE_JAVA_OPTIONS=-Xmx4g");
+        }
+        if (error instanceof StackOverflowError) {
+            return Failure.of(ExitCode.ERROR, "the input of this line is nested too deeply")
+                    .withHint("check the file or the server it is from; --debug shows where it was read");
+        }
+        return Failure.of(ExitCode.ERROR, "the Java virtual machine failed: " + oneLine(error))
+                .withHint("run it again; --debug adds the details");
+    }
+
+    private static String oneLine(Throwable thrown) {
+        return thrown.toString().lines().findFirst().orElse("");
+    }
+
+    /**
+     * Prints {@code failure} and its hint on separate lines. An interruption by Ctrl-C is only reported with {@code debug}.
+     */
+    public void report(OperatorException failure, Streams.Talk error, boolean debug) {
+        if (failure.failure().equals(Failure.INTERRUPTION) && !debug) {
+            return;
+        }
+        error.line("Error: " + failure.failure().what());
+        String hint = failure.failure().hint();
+        if (hint != null) {
+            error.line("Hint: " + hint);
+        }
+        if (debug) {
+            StringWriter stack = new StringWriter();
+            failure.printStackTrace(new PrintWriter(stack, true));
+            stack.toString().lines().forEach(error::line);
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package dev.quorate.console.run;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.console.line.BindException;
+import dev.quorate.console.line.Binder;
+import dev.quorate.console.line.Lexed;
+import dev.quorate.console.line.ParsedLine;
+import dev.quorate.console.line.SourceText;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.session.Session;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs lines, wherever they come from: binds the line, applies its options to the session, checks protection, runs the
+ * command, flushes its output, reports failures and writes the audit log.
+ */
+public final class LineExecutor {
+
+    private final Binder binder;
+    private final LineSessions sessions;
+    private final FailureReporter reporter;
+    private final Safeguards safeguards;
+    private final SecretReferences secrets;
+
+    public LineExecutor(
+            Binder binder,
+            LineSessions sessions,
+            FailureReporter reporter,
+            Safeguards safeguards,
+            SecretReferences secrets) {
+        this.binder = binder;
+        this.sessions = sessions;
+        this.reporter = reporter;
+        this.safeguards = safeguards;
+        this.secrets = secrets;
+    }
+
+    /** Whether {@code line} is a complete and valid command. */
+    public boolean understands(SourceText line) {
+        return parsed(line).isPresent();
+    }
+
+    /** {@code line} bound to its command; empty if it is not valid. */
+    public Optional<ParsedLine> parsed(SourceText line) {
+        try {
+            return Optional.of(binder.bind(line));
+        } catch (BindException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Reports errors in typed lines, in which case none of the lines may run. Returns empty if there are no errors. */
+    public Optional<Outcome> refuse(Lexed typed, Streams.Talk error) {
+        boolean several = typed.lines().size() > 1;
+        Outcome outcome = null;
+        for (Finding fault : several && typed.faults().isEmpty() ? unbound(typed.lines()) : typed.faults()) {
+            String line = several ? "line " + fault.position().line() + ", " : "";
+            String place = line + "column " + fault.position().column();
+            OperatorException refusal = fault.refusal(ExitCode.BAD_ARGUMENTS).at(place);
+            reporter.report(refusal, error, false);
+            outcome = Outcome.failed(refusal);
+        }
+        return Optional.ofNullable(outcome);
+    }
+
+    /** The errors of several lines, such as a paste, which are checked before the first one runs. */
+    private List<Finding> unbound(List<SourceText> lines) {
+        List<Finding> faults = new ArrayList<>();
+        for (SourceText line : lines) {
+            try {
+                binder.bind(line);
+            } catch (BindException e) {
+                faults.add(e.fault());
+            }
+        }
+        return faults;
+    }
+
+    /** Binds and runs {@code line}. Failures are reported on {@code streams}. */
+    public Outcome execute(SourceText line, Streams streams) {
+        ParsedLine bound;
+        try {
+            bound = binder.bind(line);
+        } catch (BindException e) {
+            return report(e.asFailure(), streams, sessions.current());
+        }
+        return execute(bound, streams);
+    }
+
+    /** Like {@link #execute(SourceText, Streams)}, for a bound line. */
+    public Outcome execute(ParsedLine bound, Streams streams) {
+        Session session = sessions.current();
+        try {
+            ParsedLine line = secrets.resolved(bound);
+            session = sessions.overlaid(line);
+            session = sessions.narrowed(session, line);
+            run(line, new ProtectionGuard(safeguards.protection(), session, false), streams);
+            return Outcome.DONE;
+        } catch (LeaveException e) {
+            return new Outcome(e.status(), true);
+        } catch (BrokenPipeException e) {
+            return new Outcome(BrokenPipeException.STATUS, true);
+        } catch (Throwable thrown) {
+            return report(reporter.explain(thrown), streams, session);
+        }
+    }
+
+    private Outcome report(OperatorException failure, Streams streams, Session session) {
+        reporter.report(failure, streams.error(), session.options().debug());
+        return Outcome.failed(failure);
+    }
+
+    /** Reports the failure of a line of a script that continues. */
+    public void report(OperatorException failure, Streams streams) {
+        report(failure, streams, sessions.current());
+    }
+
+    /** Runs a line of a script. Failures are not reported but thrown, with a message for the operator. */
+    public void run(ParsedLine bound, Streams streams) {
+        try {
+            ParsedLine line = secrets.resolved(bound);
+            Session session = sessions.narrowed(sessions.overlaid(line), line);
+            run(line, new ProtectionGuard(safeguards.protection(), session, true), streams);
+        } catch (LeaveException | BrokenPipeException e) {
+            throw e;
+        } catch (Throwable thrown) {
+            throw reporter.explain(thrown);
+        }
+    }
+
+    private void run(ParsedLine line, ProtectionGuard guard, Streams streams) throws Exception {
+        Session session = guard.session();
+        line.remark().ifPresent(streams.error()::line);
+        boolean paged = session.options().pager() && !guard.script();
+        Streams shown = paged ? streams : streams.withoutPager();
+        boolean dryScript = guard.script()
+                && sessions.current().options().dryRun()
+                && session.options().dryRun();
+        LineOutput target = dryScript ? LineOutput.ofDryRun(line, shown) : LineOutput.of(line, shown);
+        target.take(output -> {
+            LineInvocation invocation = new LineInvocation(line, guard, output);
+            safeguards.audit().around(line, session, streams.error(), () -> {
+                try {
+                    guard.pass(line, invocation);
+                    execute(invocation, session);
+                } catch (OperatorException e) {
+                    endDryRun(e, invocation);
+                } finally {
+                    flush(output);
+                }
+            });
+        });
+    }
+
+    /** The dry run of a command without a preview of its own succeeds when it reaches its first change. */
+    private static void endDryRun(OperatorException thrown, LineInvocation line) {
+        if (!line.dryRun() || thrown.failure().refusal() != Refusal.DRY_RUN) {
+            throw thrown;
+        }
+        line.note(thrown.failure().what());
+    }
+
+    private void execute(LineInvocation invocation, Session session) throws Exception {
+        sessions.under(session, () -> {
+            binder.catalog().execute(invocation);
+            return true;
+        });
+        List<String> columns = invocation.shownColumns();
+        if (!columns.isEmpty()) {
+            binder.catalog().shownColumns().note(invocation.command(), columns);
+        }
+    }
+
+    private static void flush(Streams streams) {
+        try {
+            streams.out().flush();
+        } catch (IOException e) {
+            Failure failure = Failure.of(ExitCode.IO, "cannot write standard output: " + e.getMessage());
+            throw new OperatorException(failure, e);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.quorate.console.run;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.JobScope;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.OnProtected;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.session.Protection;
+import dev.quorate.session.Protection.State;
+import dev.quorate.session.Session;
+import java.util.function.Supplier;
+
+/**
+ * Checks every line that changes something in a protected context. Commands declare what a line can do, so no command can
+ * forget to ask.
+ *
+ * <p>{@code --yes} is not enough here: it is written in scripts and typed out of habit, and does not say which cluster was
+ * meant. A script that changes a protected cluster must first run {@code unlock} with a reason.
+ *
+ * @param session the session that the line runs in
+ * @param script whether the line is part of a script, which cannot ask the operator
+ */
+record ProtectionGuard(Protection protection, Session session, boolean script) {
+
+    /**
+     * Returns normally if {@code line} may run.
+     *
+     * @param asker asks the operator; {@code line} itself, or the line that contains it
+     */
+    void pass(Values line, Invocation asker) {
+        Effect effect = line.command().effectOf().apply(line);
+        OnProtected rule = line.command().onProtected().apply(line);
+        if (isExempt(line)) {
+            return;
+        }
+        switch (stateOf(line)) {
+            case State.Open open -> {}
+            case State.Locked locked -> {
+                refuseUnlessAskable(line, locked.context(), rule, asker);
+                new Confirmation(asker).of(risk(effect, line, locked.context()));
+            }
+            case State.Unlocked unlocked -> refuseIfNever(line, unlocked.context(), rule);
+        }
+    }
+
+    private boolean isExempt(Values line) {
+        return line.command().effectOf().apply(line) == Effect.READS
+                || line.command().onProtected().apply(line) == OnProtected.RUNS
+                || session.options().dryRun();
+    }
+
+    private State stateOf(Values line) {
+        return protection.of(line.command().changes().apply(line), session);
+    }
+
+    /** Asks a question of {@code line}. That of a job may wait for hours, so its cluster must not have been locked meanwhile. */
+    <T> T asking(Values line, Supplier<T> question) {
+        boolean watched = JobScope.isActive() && !isExempt(line) && !(stateOf(line) instanceof State.Locked);
+        T answer = question.get();
+        if (watched && stateOf(line) instanceof State.Locked(String context)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    context + " became protected while " + line.command().words() + " waited for the answer",
+                    "run the line again");
+        }
+        return answer;
+    }
+
+    private void refuseUnlessAskable(Values line, String context, OnProtected rule, Invocation asker) {
+        refuseIfNever(line, context, rule);
+        if (rule == OnProtected.NEEDS_UNLOCK || script || !asker.interactive()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    context + " is protected, " + line.command().words() + " was not run",
+                    unlocking(context));
+        }
+    }
+
+    private String unlocking(String context) {
+        String unlock =
+                "unlock it first, with a reason: unlock 15m REASON, in the same console or script; --yes is not enough";
+        return session.cluster().filter(context::equals).isPresent() ? unlock : "use " + context + ", then " + unlock;
+    }
+
+    private static void refuseIfNever(Values line, String context, OnProtected rule) {
+        if (rule == OnProtected.NEVER) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    context + " is protected, " + line.command().words() + " never runs there",
+                    "unprotect " + context + " first if it is a cluster to experiment with");
+        }
+    }
+
+    private static Risk risk(Effect effect, Values line, String context) {
+        String what = context + " is protected, and " + line.command().words();
+        return switch (effect) {
+            case READS, WRITES -> new Risk.Disruption(what + " changes something");
+            case DISRUPTS -> new Risk.Disruption(what + " can interrupt service");
+            case DESTROYS -> new Risk.Loss(what + " can destroy data or members", context);
+        };
+    }
+}

@@ -1,0 +1,21 @@
+package dev.quorate.console.run;
+
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import java.util.List;
+
+/** The command {@code clear}. */
+public final class ScreenCommands implements CommandGroup {
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("clear", "Clears the screen of the console")
+                .details("""
+    Ctrl-L does the same while you type.
+
+      clear
+    """)
+                .foregroundOnly()
+                .runs(line -> LineInvocation.streams(line).terminal().clear()));
+    }
+}

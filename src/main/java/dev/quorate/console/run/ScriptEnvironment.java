@@ -1,0 +1,51 @@
+package dev.quorate.console.run;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.console.line.ScriptVariables;
+import dev.quorate.kernel.output.RawText;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+
+/**
+ * The variables of the script that is running. Commands for the system's shell find them in their environment, so that
+ * {@code get a | grep "$x"} means the same {@code $x} and the shell never reads the value as part of the command.
+ */
+public final class ScriptEnvironment {
+
+    private static final ScopedValue<Map<String, String>> SCRIPT = ScopedValue.newInstance();
+
+    /** Linux starts no process with a longer variable. */
+    private static final int MOST_BYTES = 1 << 17;
+
+    private ScriptEnvironment() {}
+
+    /** Runs {@code lines} with the variables in {@code values}, which may change meanwhile. */
+    public static <T> T during(Map<String, String> values, Callable<T> lines) throws Exception {
+        return ScopedValue.where(SCRIPT, values).call(lines::call);
+    }
+
+    /** Adds the variables to {@code environment}, in which the shell runs {@code text}. */
+    static void addTo(Map<String, String> environment, String text) {
+        SCRIPT.orElse(Map.of()).forEach((name, value) -> {
+            if (ScriptVariables.isName(name) && isPossible(name, value)) {
+                environment.put(name, value);
+            } else if (ScriptVariables.isName(name) && mentions(text, name)) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "the shell cannot have the value of $" + name + ": it is longer than 128 KiB, or not UTF-8");
+            }
+        });
+    }
+
+    private static boolean isPossible(String name, String value) {
+        return RawText.isUnicode(value)
+                && value.indexOf('\0') < 0
+                && RawText.bytes(name + "=" + value).length < MOST_BYTES;
+    }
+
+    private static boolean mentions(String text, String name) {
+        return Pattern.compile("\\b" + name + "\\b").matcher(text).find();
+    }
+}

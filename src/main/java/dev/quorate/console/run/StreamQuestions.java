@@ -1,0 +1,127 @@
+package dev.quorate.console.run;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.EndOfInputException;
+import dev.quorate.kernel.output.RawText;
+import dev.quorate.kernel.output.Visible;
+import java.io.ByteArrayOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+
+/** Reads answers from standard input, typed or piped in. At a terminal the prompt is shown and secrets are hidden. */
+public final class StreamQuestions implements Questions {
+
+    private static final int LONGEST_LINE = 32 << 20;
+
+    private final InputStream in;
+    private final boolean terminal;
+    private boolean unseen;
+
+    /** @param terminal whether standard input is a terminal */
+    public StreamQuestions(InputStream in, boolean terminal) {
+        this.in = in;
+        this.terminal = terminal;
+    }
+
+    @Override
+    public boolean person() {
+        return terminal;
+    }
+
+    @Override
+    public String readLine(String prompt) {
+        show(prompt);
+        return read();
+    }
+
+    @Override
+    public char[] readSecret(String prompt) {
+        if (!terminal) {
+            return readUnicode().toCharArray();
+        }
+        TerminalEcho.off();
+        try {
+            show(prompt);
+            return readUnicode().toCharArray();
+        } finally {
+            if (!unseen) {
+                TerminalEcho.on();
+            }
+            show("\n");
+        }
+    }
+
+    @Override
+    public Unseen unseen() {
+        if (!terminal) {
+            return () -> {};
+        }
+        unseen = true;
+        TerminalEcho.off();
+        return () -> {
+            unseen = false;
+            drop();
+            TerminalEcho.on();
+        };
+    }
+
+    private void drop() {
+        try {
+            in.skipNBytes(in.available());
+        } catch (IOException _) {
+            return;
+        }
+    }
+
+    private void show(String text) {
+        if (!terminal) {
+            return;
+        }
+        OutputStream error = new FileOutputStream(FileDescriptor.err);
+        try {
+            error.write(Visible.text(text).getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new BrokenPipeException(e);
+        }
+    }
+
+    /** Reads a secret, which must be UTF-8: it is sent as text, and other bytes would be changed. */
+    private String readUnicode() {
+        String text = read();
+        if (!RawText.isUnicode(text)) {
+            throw OperatorException.of(ExitCode.INVALID_INPUT, "the answer on standard input is not UTF-8");
+        }
+        return text;
+    }
+
+    private String read() {
+        try {
+            ByteArrayOutputStream line = new ByteArrayOutputStream();
+            int next = in.read();
+            if (next < 0) {
+                throw new EndOfInputException();
+            }
+            while (next >= 0 && next != '\n') {
+                line.write(next);
+                refuseEndless(line);
+                next = in.read();
+            }
+            String text = RawText.of(line.toByteArray());
+            return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot read standard input: " + e.getMessage());
+        }
+    }
+
+    private static void refuseEndless(ByteArrayOutputStream line) {
+        if (line.size() > LONGEST_LINE) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT, "a line of standard input is longer than " + (LONGEST_LINE >> 20) + " MiB");
+        }
+    }
+}

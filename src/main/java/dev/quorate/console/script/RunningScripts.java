@@ -1,0 +1,54 @@
+package dev.quorate.console.script;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+
+/** The script files that are currently running. None of them may run itself, directly or through another script. */
+final class RunningScripts {
+
+    interface Work {
+        void run() throws Exception;
+    }
+
+    /** One stack for each thread: a line and the scripts it runs share a thread. */
+    private final ThreadLocal<Deque<Path>> files = ThreadLocal.withInitial(ArrayDeque::new);
+
+    /** Runs {@code work}, which runs the script {@code file}. */
+    void with(Path file, Work work) throws Exception {
+        refuseAgain(file);
+        files.get().push(real(file));
+        try {
+            work.run();
+        } finally {
+            files.get().pop();
+        }
+    }
+
+    /** @throws OperatorException if {@code file} is already running, even under another name */
+    void refuseAgain(Path file) {
+        refuseAgain(file, files.get());
+    }
+
+    /** @throws OperatorException if {@code file} is one of {@code running}, even under another name */
+    static void refuseAgain(Path file, Collection<Path> running) {
+        if (running.stream().anyMatch(each -> real(each).equals(real(file)))) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "script " + file + " would run itself without end",
+                    "take out this line, or run another script");
+        }
+    }
+
+    private static Path real(Path file) {
+        try {
+            return file.toRealPath();
+        } catch (IOException e) {
+            return file.toAbsolutePath();
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package dev.quorate.console.script;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.console.line.BindException;
+import dev.quorate.console.line.Lexed;
+import dev.quorate.console.line.Lexer;
+import dev.quorate.console.line.ScriptVariables;
+import dev.quorate.console.line.SourceText;
+import dev.quorate.console.line.Word;
+import dev.quorate.console.run.Streams;
+import dev.quorate.kernel.output.RawText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Reads scripts. The whole text is read and checked, and all its errors are reported, before any line of it runs. */
+public final class ScriptReader {
+
+    private static final String BYTE_ORDER_MARK = "\ufeff";
+
+    /** Limited because all lines are checked, and kept in memory, before the first one runs. */
+    private static final int MOST_LINES = 1_000_000;
+
+    private final LineChecker lines;
+
+    public ScriptReader(LineChecker lines) {
+        this.lines = lines;
+    }
+
+    /** @throws OperatorException if the file cannot be read or has errors, which are listed on {@code error} */
+    public Script readFile(Path file, ScriptVariables variables, Streams.Talk error) {
+        return read(file.toString(), text(file), List.of(file), variables, error);
+    }
+
+    /** Like {@link #readFile}, for everything that {@code in} contains. */
+    public Script readStandardInput(InputStream in, ScriptVariables variables, Streams.Talk error) {
+        try {
+            return read("stdin", ScriptBytes.of("stdin", in), variables, error);
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot read standard input: " + e.getMessage());
+        }
+    }
+
+    /** Like {@link #readFile}, for the bytes of a text. */
+    public Script read(String name, byte[] bytes, ScriptVariables variables, Streams.Talk error) {
+        return read(name, text(name, bytes), variables, error);
+    }
+
+    /** Like {@link #readFile}, for a text. */
+    public Script read(String name, String text, ScriptVariables variables, Streams.Talk error) {
+        return read(name, text, List.of(), variables, error);
+    }
+
+    private Script read(String name, String text, List<Path> files, ScriptVariables variables, Streams.Talk error) {
+        ScriptFaults faults = new ScriptFaults();
+        Script script = new Reading(variables, faults).read(name, text, files);
+        new ScriptChecker(lines, faults).check(script, Scope.first());
+        faults.refuse(name, error);
+        return script;
+    }
+
+    /**
+     * The part of {@code script} that begins at line {@code number}, with what it needs of the part before.
+     *
+     * @throws OperatorException if it cannot begin there, or needs variables that are not set
+     */
+    Script startingFrom(int number, Script script, Streams.Talk error) {
+        Script rest = new LaterStart(lines, number).of(script);
+        ScriptFaults faults = new ScriptFaults();
+        new ScriptChecker(lines, faults).check(rest, Scope.first());
+        faults.refuse(script.name(), error);
+        return rest;
+    }
+
+    ScriptOutline outline(Script script) {
+        return new ScriptOutline(lines, script);
+    }
+
+    private static String text(Path file) {
+        return text(file.toString(), ScriptBytes.of(file));
+    }
+
+    private static String text(String name, byte[] bytes) {
+        refuseNul(name, bytes);
+        String text = RawText.of(bytes);
+        return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+    }
+
+    private static void refuseTooMany(String name, List<SourceText> lines) {
+        if (lines.size() > MOST_LINES) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    String.format(
+                            Locale.ROOT, "%s has %,d lines; a script has %,d at most", name, lines.size(), MOST_LINES),
+                    "split it");
+        }
+    }
+
+    private static void refuseNul(String name, byte[] bytes) {
+        for (byte one : bytes) {
+            if (one == 0) {
+                throw OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS,
+                        "script " + name + " holds NUL bytes, so it is not UTF-8 text",
+                        "save it as UTF-8; a line writes the character as $'\\x00'");
+            }
+        }
+    }
+
+    /** Reads one script with the files it includes. */
+    private record Reading(ScriptVariables variables, ScriptFaults faults) {
+
+        /** @param files the file {@code text} is from, after those that include it */
+        Script read(String name, String text, List<Path> files) {
+            Lexed lexed = Lexer.lex(text, variables);
+            refuseTooMany(name, lexed.lines());
+            faults.addUnreadable(name, lexed.faults());
+            StatementParser parser = new StatementParser(
+                    lexed.lines(), variables.given(), file -> include(file, files), fault -> faults.add(name, fault));
+            return new Script(name, parser.parse());
+        }
+
+        /** Reads the file called {@code word}, which is relative to the directory of the script that includes it. */
+        private Script include(Word word, List<Path> files) throws BindException {
+            if (word.isOpen()) {
+                throw new BindException(
+                        word, "the name of an included file must be known before the script runs", "use run FILE");
+            }
+            try {
+                Path named = Path.of(word.text());
+                Path file = files.isEmpty() ? named : files.getLast().resolveSibling(named);
+                RunningScripts.refuseAgain(file, files);
+                List<Path> more = new ArrayList<>(files);
+                more.add(file);
+                return read(file.toString(), text(file), more);
+            } catch (OperatorException | java.nio.file.InvalidPathException e) {
+                throw new BindException(word, String.valueOf(e.getMessage()), null);
+            }
+        }
+    }
+}

@@ -1,0 +1,225 @@
+package dev.quorate.console.script;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.console.line.BindException;
+import dev.quorate.console.line.OpenVariable;
+import dev.quorate.console.line.ParsedLine;
+import dev.quorate.console.line.SourceText;
+import dev.quorate.console.line.Word;
+import dev.quorate.console.run.LeaveException;
+import dev.quorate.console.run.ScriptEnvironment;
+import dev.quorate.console.run.Streams;
+import dev.quorate.console.script.Statement.Reaction;
+import dev.quorate.console.script.Statement.Value;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** One run of a script: its variables, what it does after a failure, and how many lines have failed. */
+final class ScriptRun {
+
+    /** Part of a line that may fail. */
+    @FunctionalInterface
+    private interface Work<T> {
+        T run() throws InterruptedException, BindException;
+    }
+
+    private final ScriptRunner runner;
+    private final Streams streams;
+    private final boolean echo;
+    private final Steps steps;
+    private final Tally tally = new Tally();
+    private final Map<String, String> variables = new HashMap<>();
+
+    /** The variables whose {@code let} failed or was skipped. Conditions see them as empty. */
+    private final Set<String> missing = new HashSet<>();
+
+    private Reaction reaction;
+
+    ScriptRun(ScriptRunner runner, ScriptRunner.Options options, Streams streams) {
+        this.runner = runner;
+        this.streams = streams;
+        this.echo = options.echo();
+        this.steps = new Steps(options.step(), streams.questions());
+        variables.putAll(options.given());
+        this.reaction = options.keepGoing() ? new Reaction.Continue() : new Reaction.Stop();
+        setStatus(0);
+    }
+
+    void run(Script script) throws Exception {
+        ScriptEnvironment.during(variables, () -> {
+            run(script, script.statements());
+            return true;
+        });
+        tally.failIfAnyFailed(script.name());
+    }
+
+    private void run(Script script, List<Statement> block) {
+        for (Statement statement : block) {
+            switch (statement) {
+                case Statement.Command command -> attempt(script, command.source(), () -> command(command.source()));
+                case Statement.Let let -> let(script, let);
+                case Statement.If choice -> choice(script, choice);
+                case Statement.For loop -> loop(script, loop);
+                case Statement.OnError handler -> reaction = handler.reaction();
+                case Statement.Include include -> include(script, include);
+            }
+        }
+    }
+
+    /** Runs part of {@code line}. Returns empty if it was skipped, or if it failed and the script continues. */
+    private <T> Optional<T> attempt(Script script, SourceText line, Work<T> work) {
+        String shown = echo || steps.on()
+                ? runner.text()
+                        .of(line.text(), runner.sessions().current().options().secrets())
+                : "";
+        if (!steps.pass(script.place(line) + ": " + shown)) {
+            return Optional.empty();
+        }
+        if (echo) {
+            streams.error().line("+ " + shown);
+        }
+        try {
+            tally.begin();
+            return Optional.of(work.run());
+        } catch (BindException e) {
+            fail(e.asFailure().at(script.place(line)));
+        } catch (InterruptedException e) {
+            throw new OperatorException(Failure.INTERRUPTION, e).at(script.place(line));
+        } catch (OperatorException e) {
+            if (e.failure().equals(Failure.INTERRUPTION)) {
+                throw e.at(script.place(line));
+            }
+            fail(e.at(script.place(line)));
+        }
+        return Optional.empty();
+    }
+
+    private void setStatus(int status) {
+        variables.put(StatementParser.STATUS, String.valueOf(status));
+    }
+
+    private void fail(OperatorException failure) {
+        setStatus(failure.exitStatus());
+        switch (reaction) {
+            case Reaction.Stop stop -> throw failure;
+            case Reaction.Continue goOn -> {
+                runner.executor().report(failure, streams);
+                tally.add(failure);
+            }
+            case Reaction.Run run -> {
+                reaction = new Reaction.Stop();
+                runAfter(failure, run.line());
+                throw failure;
+            }
+        }
+    }
+
+    /** Runs the line of {@code on-error}. If it fails or exits, the first failure is still reported. */
+    private void runAfter(OperatorException failure, SourceText line) {
+        try {
+            command(line);
+        } catch (BindException e) {
+            runner.executor().report(e.asFailure().at("on-error"), streams);
+        } catch (OperatorException e) {
+            if (e.failure().equals(Failure.INTERRUPTION)) {
+                throw failure;
+            }
+            runner.executor().report(e.at("on-error"), streams);
+        } catch (LeaveException e) {
+            runner.executor().report(failure, streams);
+            throw e;
+        }
+    }
+
+    private boolean command(SourceText line) throws BindException {
+        return command(line, streams);
+    }
+
+    private boolean command(SourceText line, Streams to) throws BindException {
+        requireValues(line.open());
+        ParsedLine bound = runner.lines().check(line.filled(variables));
+        runner.executor().run(bound, to);
+        setStatus(0);
+        return true;
+    }
+
+    private void let(Script script, Statement.Let let) {
+        Optional<String> value = attempt(script, let.source(), () -> value(let.value()));
+        set(let.name(), value.orElse(""));
+        if (value.isEmpty()) {
+            missing.add(let.name());
+        }
+    }
+
+    private void set(String name, String value) {
+        variables.put(name, value);
+        missing.remove(name);
+    }
+
+    /** Refuses to run a line without a value: {@code del $name --prefix} would delete all keys. */
+    private void requireValues(List<OpenVariable> used) {
+        for (OpenVariable variable : used) {
+            if (missing.contains(variable.name()) || !variables.containsKey(variable.name())) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "$" + variable.name() + " has no value, because the line that sets it failed or was skipped",
+                        "set it again before this line, or check it with if $" + variable.name() + " != ''");
+            }
+        }
+    }
+
+    private String value(Value value) throws InterruptedException, BindException {
+        return switch (value) {
+            case Value.Text text -> {
+                requireValues(text.word().open());
+                yield text.word().filled(variables).text();
+            }
+            case Value.OfCluster ofCluster -> runner.conditions().clusterValue(ofCluster.word());
+            case Value.Answer answer -> {
+                LineAnswer text = new LineAnswer();
+                command(answer.line(), text.replacing(streams));
+                yield text.toString();
+            }
+        };
+    }
+
+    private void choice(Script script, Statement.If choice) {
+        attempt(script, choice.source(), () -> runner.conditions().holds(filled(choice.condition())))
+                .ifPresent(holds -> run(script, holds ? choice.then() : choice.otherwise()));
+    }
+
+    private void loop(Script script, Statement.For loop) {
+        List<String> values = attempt(script, loop.source(), () -> values(loop)).orElse(List.of());
+        for (String value : values) {
+            set(loop.name(), value);
+            run(script, loop.body());
+        }
+    }
+
+    /** What {@code loop} goes through: members, or its words. The value of a variable is taken line by line. */
+    private List<String> values(Statement.For loop) throws InterruptedException {
+        loop.words().forEach(word -> requireValues(word.open()));
+        if (loop.overMembers()) {
+            return runner.conditions().facts().members();
+        }
+        return Statement.For.values(filled(loop.words()));
+    }
+
+    private List<Word> filled(List<Word> words) {
+        return words.stream().map(word -> word.filled(variables)).toList();
+    }
+
+    private void include(Script script, Statement.Include include) {
+        try {
+            run(include.script(), include.script().statements());
+        } catch (OperatorException e) {
+            throw e.at(script.place(include.source()));
+        }
+    }
+}

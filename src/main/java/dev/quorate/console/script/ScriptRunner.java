@@ -1,0 +1,56 @@
+package dev.quorate.console.script;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.console.condition.Conditions;
+import dev.quorate.console.line.SafeText;
+import dev.quorate.console.line.ScriptFlags;
+import dev.quorate.console.run.LeaveException;
+import dev.quorate.console.run.LineExecutor;
+import dev.quorate.console.run.Streams;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.session.Sessions;
+import java.util.Map;
+
+/**
+ * Runs scripts. The first failure ends the script and is reported with its line, unless {@code --keep-going} or
+ * {@code on-error} says otherwise.
+ *
+ * @param text writes lines without their secrets
+ */
+public record ScriptRunner(
+        LineExecutor executor, LineChecker lines, Conditions conditions, Sessions sessions, SafeText text) {
+
+    /**
+     * @param keepGoing continues after a failed line; the script still fails at the end
+     * @param echo prints each line, without secrets, before it runs
+     * @param step asks before each line
+     * @param given the variables set with {@code --set}
+     */
+    public record Options(boolean keepGoing, boolean echo, boolean step, Map<String, String> given) {
+
+        public static Options of(Values line) {
+            return new Options(
+                    line.get(ScriptFlags.KEEP_GOING),
+                    line.get(ScriptFlags.ECHO),
+                    line.get(ScriptFlags.STEP),
+                    ScriptFlags.given(line));
+        }
+    }
+
+    /**
+     * Runs {@code script}. It starts with the session of the line that runs it. Changes to that session end with the script.
+     *
+     * @return the status the script asked to {@code exit} with, else 0
+     * @throws OperatorException if a line fails, with the name of the script and the number of the line
+     */
+    public int run(Script script, Options options, Streams streams) throws Exception {
+        return sessions.script(() -> {
+            try {
+                new ScriptRun(this, options, streams).run(script);
+                return 0;
+            } catch (LeaveException e) {
+                return e.status();
+            }
+        });
+    }
+}

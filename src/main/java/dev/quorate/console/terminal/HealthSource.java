@@ -1,0 +1,12 @@
+package dev.quorate.console.terminal;
+
+import dev.quorate.session.health.SeenHealth;
+import java.util.Optional;
+
+/** Checks the health of the session's cluster. */
+@FunctionalInterface
+public interface HealthSource {
+
+    /** The health of the cluster, or empty if it cannot be determined. May take a few seconds. */
+    Optional<SeenHealth> look() throws Exception;
+}

@@ -1,0 +1,117 @@
+package dev.quorate.console.terminal;
+
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.session.Login;
+import dev.quorate.session.Session;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.health.ClusterHealth;
+import dev.quorate.session.health.SeenHealth;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the cluster in the background, every second and after every line, and runs {@code told} after each check. */
+final class HealthWatch implements AutoCloseable {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** Each attempt to log in makes every member compute a password hash. */
+    private static final Duration LOGIN_INTERVAL = Duration.ofSeconds(5);
+
+    /** Delays the first check, because the operator is waiting for the first prompt. */
+    private static final Duration HEAD_START = Duration.ofMillis(100);
+
+    private final Sessions sessions;
+    private final HealthSource look;
+    private final Runnable told;
+    private final BooleanSupplier paused;
+    private final Semaphore wanted = new Semaphore(0);
+    private volatile @Nullable Seen seen;
+    private volatile @Nullable Thread watcher;
+
+    /** The result of a check, and the cluster and user it belongs to. */
+    private record Seen(EtcdSettings cluster, Optional<Login> login, SeenHealth health) {}
+
+    /** @param paused whether a live view hides the prompt, so that no checks are needed */
+    HealthWatch(Sessions sessions, HealthSource look, Runnable told, BooleanSupplier paused) {
+        this.paused = paused;
+        this.sessions = sessions;
+        this.look = look;
+        this.told = told;
+    }
+
+    void start() {
+        watcher = Thread.ofVirtual().name("health").start(this::watch);
+    }
+
+    /** The health of the current cluster at the last check; empty if it is unknown. */
+    Optional<SeenHealth> health() {
+        Seen last = seen;
+        Session now = sessions.standing();
+        if (last == null || !last.cluster.equals(now.etcd()) || !last.login.equals(now.login())) {
+            return Optional.empty();
+        }
+        return Optional.of(last.health);
+    }
+
+    /** Requests another check soon. */
+    void refresh() {
+        if (wanted.availablePermits() == 0) {
+            wanted.release();
+        }
+    }
+
+    private void watch() {
+        try {
+            await(HEAD_START);
+            while (true) {
+                lookOnce();
+                await(logsIn() ? LOGIN_INTERVAL : INTERVAL);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean logsIn() {
+        return sessions.standing().login().isPresent()
+                && health().filter(ClusterHealth.class::isInstance).isEmpty();
+    }
+
+    /** Waits for {@code longest}, or until a check is requested. */
+    private void await(Duration longest) throws InterruptedException {
+        if (wanted.tryAcquire(longest.toMillis(), TimeUnit.MILLISECONDS)) {
+            wanted.drainPermits();
+        }
+    }
+
+    private void lookOnce() throws InterruptedException {
+        if (paused.getAsBoolean()) {
+            seen = null;
+            return;
+        }
+        Session session = sessions.standing();
+        try {
+            Optional<SeenHealth> health = look.look();
+            seen = health.map(one -> new Seen(session.etcd(), session.login(), one))
+                    .orElse(null);
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) {
+            // The line that needs the cluster reports what is wrong; the prompt shows that the health is unknown.
+            seen = null;
+        }
+        told.run();
+    }
+
+    @Override
+    public void close() {
+        Thread running = watcher;
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+}

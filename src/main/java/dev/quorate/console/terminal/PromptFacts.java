@@ -1,0 +1,22 @@
+package dev.quorate.console.terminal;
+
+import dev.quorate.console.jobs.JobStatus;
+import dev.quorate.session.Protection;
+import dev.quorate.session.Session;
+import dev.quorate.session.health.SeenHealth;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the prompt shows.
+ *
+ * @param health empty if it is not known yet
+ * @param certificateDays whole days until the client certificate expires, negative after that; empty without one
+ * @param jobs those that have not ended
+ */
+record PromptFacts(
+        Session session,
+        Optional<SeenHealth> health,
+        Protection.State protection,
+        Optional<Long> certificateDays,
+        List<JobStatus> jobs) {}

@@ -1,0 +1,171 @@
+package dev.quorate.console.terminal;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.console.jobs.JobStatus;
+import dev.quorate.kernel.output.Colour;
+import dev.quorate.kernel.output.Visible;
+import dev.quorate.session.Protection.State;
+import dev.quorate.session.Session;
+import dev.quorate.session.health.ClusterHealth;
+import dev.quorate.session.health.SeenHealth;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jline.utils.AttributedString;
+import org.jline.utils.AttributedStringBuilder;
+import org.jline.utils.AttributedStyle;
+
+/**
+ * The prompt: {@code prod ●2/3 L=etcd1 NOSPACE PROTECTED ›}. Colours only repeat what the text says, so that nothing is lost
+ * in a screenshot, in a log or for a colour-blind operator.
+ */
+final class PromptPainter {
+
+    private static final Endpoint NOWHERE_IN_PARTICULAR = new Endpoint("127.0.0.1:2379");
+
+    private static final int FEW_DAYS = 14;
+    private static final List<Colour> CONTEXT_COLOURS = List.of(Colour.CYAN, Colour.BLUE, Colour.MAGENTA, Colour.GREEN);
+
+    private final TerminalStyle look;
+
+    PromptPainter(TerminalStyle look) {
+        this.look = look;
+    }
+
+    /** @param columns of the terminal; a prompt that is wider than half of them gets its own line */
+    AttributedString paint(PromptFacts facts, int columns) {
+        Session session = facts.session();
+        Optional<SeenHealth> health = facts.health();
+        AttributedStringBuilder prompt = new AttributedStringBuilder();
+        Optional<String> name = name(session, health);
+        if (health.filter(ClusterHealth.class::isInstance).isPresent()) {
+            session.login()
+                    .ifPresent(
+                            login -> prompt.append(Visible.line(login.user())).append("@"));
+        }
+        styled(prompt, contextStyle(facts), name.orElse("quorate"));
+        if (name.isPresent()) {
+            health.ifPresentOrElse(known -> seen(prompt, known), () -> prompt.append(look.choose(" …", " ...")));
+        }
+        if (session.etcd().tls().skipVerify()) {
+            styled(prompt, look.in(Colour.RED), " UNVERIFIED");
+        }
+        facts.certificateDays().ifPresent(days -> certificate(prompt, days));
+        protection(prompt, facts.protection());
+        jobs(prompt, facts.jobs());
+        boolean ownLine = columns > 0 && prompt.columnLength() > columns / 2;
+        prompt.append(ownLine ? "\n" : " ");
+        styled(prompt, AttributedStyle.BOLD, look.choose("› ", "> "));
+        return prompt.toAttributedString();
+    }
+
+    /**
+     * The name of the cluster or its first endpoint. Empty if neither was chosen and the default endpoint does not answer.
+     */
+    private static Optional<String> name(Session session, Optional<SeenHealth> health) {
+        if (session.cluster().isPresent()) {
+            return session.cluster().map(Visible::line);
+        }
+        List<Endpoint> endpoints = session.etcd().endpoints();
+
+        boolean answers = health.filter(PromptPainter::answers).isPresent();
+        return isChosen(session) || answers
+                ? endpoints.stream().findFirst().map(endpoint -> Visible.line(endpoint.authority()))
+                : Optional.empty();
+    }
+
+    /** Whether the operator has chosen a context or endpoints. */
+    static boolean isChosen(Session session) {
+        return session.cluster().isPresent() || !session.etcd().endpoints().equals(List.of(NOWHERE_IN_PARTICULAR));
+    }
+
+    /** A protected context is red. Any other has a colour that depends only on its name. */
+    private AttributedStyle contextStyle(PromptFacts facts) {
+        if (!(facts.protection() instanceof State.Open)) {
+            return look.in(Colour.RED).bold();
+        }
+        return facts.session()
+                .cluster()
+                .map(name -> CONTEXT_COLOURS.get(Math.floorMod(name.hashCode(), CONTEXT_COLOURS.size())))
+                .map(colour -> look.in(colour).bold())
+                .orElse(AttributedStyle.DEFAULT);
+    }
+
+    private void certificate(AttributedStringBuilder prompt, long days) {
+        if (days < 0) {
+            styled(prompt, look.in(Colour.RED), " CERT-EXPIRED");
+        } else if (days < FEW_DAYS) {
+            styled(prompt, look.in(Colour.YELLOW), " CERT " + (days == 0 ? "<1" : days) + "d");
+        }
+    }
+
+    private void jobs(AttributedStringBuilder prompt, List<JobStatus> jobs) {
+        if (!jobs.isEmpty()) {
+            prompt.append(" jobs=" + jobs.size());
+        }
+        if (jobs.stream().anyMatch(job -> job.state() == JobStatus.State.ASKING)) {
+            styled(prompt, look.in(Colour.YELLOW), " ASKING");
+        }
+    }
+
+    private static boolean answers(SeenHealth health) {
+        return switch (health) {
+            case ClusterHealth known -> known.healthy() > 0;
+            case SeenHealth.Silent silent -> false;
+            case SeenHealth.LogIn logIn -> true;
+            case SeenHealth.NotPermitted denied -> true;
+        };
+    }
+
+    private void seen(AttributedStringBuilder prompt, SeenHealth seen) {
+        switch (seen) {
+            case ClusterHealth health -> state(prompt, health);
+            case SeenHealth.Silent silent -> styled(prompt, look.in(Colour.RED), " NO-ANSWER");
+            case SeenHealth.LogIn logIn -> styled(prompt, look.in(Colour.YELLOW), " log in");
+            case SeenHealth.NotPermitted denied -> prompt.append(" (" + Visible.text(denied.user()) + ")");
+        }
+    }
+
+    private void state(AttributedStringBuilder prompt, ClusterHealth health) {
+        prompt.append(' ');
+        String votes = look.choose("●", "*") + health.healthy() + "/" + health.total();
+        styled(prompt, colour(health), votes);
+        health.leader().ifPresent(leader -> prompt.append(" L=").append(Visible.line(leader)));
+        if (!health.quorum()) {
+            styled(prompt, look.in(Colour.RED), " NO-QUORUM");
+        }
+        for (String alarm : health.alarms()) {
+            styled(prompt, look.in(Colour.RED), " " + Visible.line(alarm));
+        }
+    }
+
+    private void protection(AttributedStringBuilder prompt, State protection) {
+        switch (protection) {
+            case State.Open open -> {}
+            case State.Locked locked -> styled(prompt, look.in(Colour.MAGENTA).bold(), " PROTECTED");
+            case State.Unlocked unlocked ->
+                styled(prompt, look.in(Colour.YELLOW), " UNLOCKED " + remaining(unlocked.left()));
+        }
+    }
+
+    /** The remaining time in minutes, or in seconds during the last minute. It is rounded up, so that it never shows 0. */
+    private static String remaining(Duration left) {
+        long seconds = left.plusMillis(999).toSeconds();
+        return seconds > 60 ? (seconds + 59) / 60 + "m" : seconds + "s";
+    }
+
+    private AttributedStyle colour(ClusterHealth health) {
+        if (!health.quorum()) {
+            return look.in(Colour.RED);
+        }
+        return health.healthy() == health.total() ? look.in(Colour.GREEN) : look.in(Colour.YELLOW);
+    }
+
+    private void styled(AttributedStringBuilder prompt, AttributedStyle style, String text) {
+        if (look.colour()) {
+            prompt.styled(style, text);
+        } else {
+            prompt.append(text);
+        }
+    }
+}

@@ -1,0 +1,305 @@
+package dev.quorate.console.terminal;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.console.history.History;
+import dev.quorate.console.jobs.JobCommands;
+import dev.quorate.console.jobs.Jobs;
+import dev.quorate.console.line.Lexed;
+import dev.quorate.console.line.Lexer;
+import dev.quorate.console.line.ParsedLine;
+import dev.quorate.console.line.SourceText;
+import dev.quorate.console.run.InteractiveConsole;
+import dev.quorate.console.run.LineExecutor;
+import dev.quorate.console.run.Outcome;
+import dev.quorate.console.run.Streams;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.ConsoleFlags;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.output.Folding;
+import dev.quorate.session.OwnCertificate;
+import dev.quorate.session.Protection;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Session;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jline.reader.EndOfFileException;
+import org.jline.reader.UserInterruptException;
+import org.jline.terminal.Terminal;
+import org.jline.utils.AttributedString;
+
+/** The interactive console: reads lines at the terminal and runs them, until the operator leaves. */
+public final class ReplRunner implements InteractiveConsole {
+
+    private static final int MOST_FAILURES = 3;
+
+    private final LineExecutor executor;
+    private final LineAssistance assistance;
+    private final History history;
+    private final ConsoleServices surroundings;
+
+    public ReplRunner(LineExecutor executor, LineAssistance assistance, History history, ConsoleServices surroundings) {
+        this.executor = executor;
+        this.assistance = assistance;
+        this.history = history;
+        this.surroundings = surroundings;
+    }
+
+    @Override
+    public int run() {
+        Map<String, String> environment = surroundings.environment();
+        try (Terminal terminal = Terminals.open(environment)) {
+            return new Console(terminal, TerminalStyle.of(terminal, environment)).run();
+        } catch (IOException e) {
+            throw new OperatorException(
+                    OperatorException.of(ExitCode.IO, "the terminal failed: " + e.getMessage())
+                            .failure(),
+                    e);
+        }
+    }
+
+    /** The console while the terminal is open. */
+    private final class Console {
+        private final Terminal terminal;
+        private final TerminalStyle look;
+        private final PasswordGuard passwords = new PasswordGuard(executor);
+        private final ReaderHistory lines = new ReaderHistory(history, passwords::suspects);
+        private final ConsoleReader reader;
+        private final TerminalQuestions questions;
+        private final PromptPainter painter;
+        private final ClosableAction repaint = new ClosableAction(this::repaint);
+        private final HealthWatch watch;
+        private final Countdown countdown;
+        private final PasteGuard pastes;
+        private final Fence fence = assistance.fence();
+        private final Jobs jobs = surroundings.jobs();
+        private final UnfinishedLines unfinished =
+                new UnfinishedLines(QuorateHome.of(surroundings.environment()).running(), fence);
+        private final OwnCertificate certificate = new OwnCertificate();
+        private volatile Optional<LineStreams> running = Optional.empty();
+        private int failures;
+
+        Console(Terminal terminal, TerminalStyle look) throws IOException {
+            this.terminal = terminal;
+            this.look = look;
+            this.reader = new ConsoleReader(
+                    terminal, assistance, lines, look, new Editor(terminal, surroundings.environment()));
+            this.questions = new TerminalQuestions(terminal, () -> running);
+            this.painter = new PromptPainter(look);
+            this.watch = new HealthWatch(
+                    surroundings.sessions(),
+                    surroundings.health(),
+                    this::checked,
+                    () -> running.filter(LineStreams::hasScreen).isPresent());
+            this.countdown = new Countdown(this::protection, repaint);
+            this.pastes = new PasteGuard(terminal, questions, this::protection);
+        }
+
+        int run() {
+            surroundings.questions().become(questions);
+            if (history.entries().isEmpty()) {
+                Greeting.of(surroundings.sessions().standing()).forEach(line -> TerminalText.line(terminal, line));
+            }
+            unfinished.takeReport().forEach(line -> TerminalText.line(terminal, line));
+            jobs.onNotice(watch::refresh);
+            watch.start();
+            countdown.start();
+            try (repaint;
+                    watch;
+                    countdown) {
+                while (true) {
+                    Outcome outcome = read().map(this::runTyped).orElse(new Outcome(ExitCode.OK.status(), true));
+                    if (outcome.leave() && new LeaveGuard(terminal, questions, jobs).allows()) {
+                        stopJobs().forEach(line -> TerminalText.line(terminal, line));
+                        return outcome.status();
+                    }
+                    watch.refresh();
+                    Memory.giveBack();
+                }
+            } finally {
+                stopJobs();
+            }
+        }
+
+        private List<String> stopJobs() {
+            unfinished.leave();
+            return jobs.stopAll();
+        }
+
+        /** Shows the health first, because reading a certificate takes a while the first time. */
+        private void checked() {
+            repaint.run();
+            fence.guard(() -> certificate.refresh(surroundings.sessions().standing()));
+            repaint.run();
+        }
+
+        private List<String> notices() {
+            int columns = terminal.getColumns() > 0 ? terminal.getColumns() : Integer.MAX_VALUE;
+            return jobs.takeNotices().stream()
+                    .flatMap(notice -> Folding.fold(notice, columns).stream())
+                    .toList();
+        }
+
+        private PromptFacts facts() {
+            Session session = surroundings.sessions().standing();
+            Optional<Long> days = certificate
+                    .of(session)
+                    .map(own -> own.validity().daysLeft(surroundings.clock().instant()));
+            return new PromptFacts(session, watch.health(), protection(), days, jobs.running());
+        }
+
+        private AttributedString prompt() {
+            return fence.guard(() -> painter.paint(facts(), terminal.getColumns()), new AttributedString("quorate > "));
+        }
+
+        private Protection.State protection() {
+            return surroundings.protection().of(surroundings.sessions().standing());
+        }
+
+        private void repaint() {
+            fence.guard(() -> reader.writeAbove(this::notices));
+            fence.guard(() -> reader.replacePrompt(prompt()));
+        }
+
+        /**
+         * The line that was typed, or empty if the operator leaves with Ctrl-D. Ctrl-C returns an empty line. So does a bug
+         * in quorate, unless it occurs several times in a row.
+         */
+        private Optional<String> read() {
+            notices().forEach(notice -> TerminalText.line(terminal, notice));
+            fence.guard(lines::follow);
+            try {
+                String typed = reader.read(prompt());
+                failures = 0;
+                return Optional.of(typed);
+            } catch (UserInterruptException e) {
+                Thread.interrupted();
+                return Optional.of("");
+            } catch (EndOfFileException e) {
+                return Optional.empty();
+            } catch (RuntimeException e) {
+                if (failures++ >= MOST_FAILURES) {
+                    throw e;
+                }
+                fence.note(e);
+                return Optional.of("");
+            }
+        }
+
+        private Outcome runTyped(String typed) {
+            Outcome outcome = runIfAllowed(typed);
+            if (!outcome.succeeded()) {
+                fence.guard(() -> history.failed(typed.strip(), outcome.status()));
+            }
+            return outcome;
+        }
+
+        private Outcome runIfAllowed(String typed) {
+            if (passwords.suspects(typed)) {
+                TerminalText.line(
+                        terminal, "not a command, and not kept, as it may be a password; log in with set user NAME");
+                return new Outcome(ExitCode.BAD_ARGUMENTS.status(), false);
+            }
+            if (lines.lacksSecret(typed)) {
+                TerminalText.line(terminal, "not run: *** stands for what the history does not keep; type it again");
+                return new Outcome(ExitCode.BAD_ARGUMENTS.status(), false);
+            }
+            Lexed lexed = Lexer.lexTyped(typed);
+            Optional<Outcome> refused = executor.refuse(lexed, text -> TerminalText.line(terminal, text));
+            if (refused.isPresent()) {
+                sayThatNoneWasRun(lexed.lines().size());
+                return refused.get();
+            }
+            List<SourceText> lines = lexed.lines();
+            return pastes.allows(typed, lines) ? runAll(lines) : new Outcome(ExitCode.OK.status(), false);
+        }
+
+        /** Runs lines that were typed or pasted together, until one fails. */
+        private Outcome runAll(List<SourceText> typed) {
+            Outcome outcome = new Outcome(ExitCode.OK.status(), false);
+            for (int index = 0; index < typed.size(); index++) {
+                SourceText line = typed.get(index);
+                if (typed.size() > 1) {
+                    TerminalText.line(terminal, look.choose("› ", "> ") + line.text());
+                }
+                outcome = runOne(line);
+                int left = typed.size() - index - 1;
+                if (outcome.leave() || !outcome.succeeded() && left > 0) {
+                    sayWhatWasNotRun(left);
+                    return outcome;
+                }
+            }
+            return outcome;
+        }
+
+        private void sayThatNoneWasRun(int count) {
+            if (count > 1) {
+                TerminalText.line(terminal, "none of the " + count + " lines was run");
+            }
+        }
+
+        private void sayWhatWasNotRun(int left) {
+            if (left > 0) {
+                TerminalText.line(terminal, left == 1 ? "1 more line was not run" : left + " more lines were not run");
+            }
+        }
+
+        private Outcome runOne(SourceText line) {
+            LineStreams lineStreams = new LineStreams(terminal, look, surroundings.environment());
+            Streams streams = lineStreams.streams(questions, surroundings.questions(), look);
+            running = Optional.of(lineStreams);
+            Runnable ended = isLongChange(line) ? remember(line) : () -> {};
+            Outcome outcome =
+                    new Foreground(terminal, history.safe(line.text()), lineStreams).run(() -> execute(line, streams));
+            running = Optional.empty();
+            // Only a signal that ends the console interrupts this thread.
+            if (!Thread.currentThread().isInterrupted()) {
+                ended.run();
+            }
+            passwords.ended(outcome);
+            return outcome;
+        }
+
+        private boolean isLongChange(SourceText line) {
+            return !line.background()
+                    && executor.parsed(line)
+                            .map(ParsedLine::command)
+                            .filter(command -> command.longRunning() && command.effect() != Effect.READS)
+                            .isPresent();
+        }
+
+        private Runnable remember(SourceText line) {
+            return unfinished.begin(surroundings.sessions().standing().shownName(), history.safe(line.text()));
+        }
+
+        /** An invalid line is reported at once, even if it was meant as a job. */
+        private Outcome execute(SourceText typed, Streams streams) {
+            Optional<ParsedLine> parsed = executor.parsed(typed);
+            SourceText line =
+                    parsed.filter(bound -> bound.get(ConsoleFlags.BACKGROUND)).isPresent()
+                            ? typed.inBackground()
+                            : typed;
+            Optional<CommandSpec> command = parsed.map(ParsedLine::command);
+            Supplier<Outcome> run = line.background() && command.isPresent()
+                    ? () -> startJob(line, streams)
+                    : () -> executor.execute(line, streams);
+            return command.filter(JobCommands::actsOnJob).isPresent()
+                    ? run.get()
+                    : surroundings.recording().of(line, streams.error(), run);
+        }
+
+        private Outcome startJob(SourceText line, Streams streams) {
+            Runnable ended = remember(line);
+            int number = jobs.start(history.safe(line.text()), streams.surface(), own -> {
+                Outcome outcome = executor.execute(line, own);
+                ended.run();
+                return outcome;
+            });
+            streams.error().line("[%d] started; fg %d shows it, stop %d ends it".formatted(number, number, number));
+            return new Outcome(ExitCode.OK.status(), false);
+        }
+    }
+}

@@ -1,4 +1,0 @@
-package dev.quorate.etcd;
-
-/** @param previous whether to return the deleted keys and values */
-public record DeleteRequest(KeyRange range, boolean previous) {}

@@ -1,0 +1,52 @@
+package dev.quorate.feature.admin.access;
+
+import dev.quorate.adapter.etcd.Access;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.Connections;
+import java.util.List;
+
+/** {@code access …}. */
+public final class AccessCommands implements CommandGroup {
+
+    private static final Argument<Right> RIGHT =
+            Argument.required("right", ValueTypes.choice(Right.class), "access to check");
+    private static final PermittedKeys KEYS = PermittedKeys.named("asks about");
+
+    private final Connections connections;
+
+    public AccessCommands(Connections connections) {
+        this.connections = connections;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named(
+                        "access can", "Checks whether a user may read or write keys, and shows which role allows it")
+                .group(AccessWords.GROUP)
+                .answeredByMembers()
+                .details("""
+                        The exit status is 0 for yes and 1 for no.
+
+                          access can ann read /app/config
+                          access can ann write /app/ --prefix
+                        """)
+                .arguments(AccessWords.USER, RIGHT, KEYS.key(), KEYS.end())
+                .flags(KEYS.prefix(), KEYS.fromKey())
+                .runs(this::can));
+    }
+
+    private void can(Invocation line) {
+        Access access = connections.client().access();
+        var wish = new AccessQuery(line.get(AccessWords.USER), line.get(RIGHT), KEYS.of(line));
+        AccessDecision verdict = AccessDecision.on(wish, access);
+        if (verdict.idle()) {
+            line.note("authentication is off: every client has full access");
+        }
+        line.print(new AccessDecisionView(verdict));
+        verdict.requireAllowed();
+    }
+}

@@ -1,0 +1,33 @@
+package dev.quorate.feature.admin.access;
+
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.feature.Feature;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.CommandGroup;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+
+/**
+ * Users, roles, and who may do what.
+ *
+ * @param watchdog the command that starts an {@link AuthWatchdog}
+ */
+public record AccessFeature(SharedServices shared, List<String> watchdog) implements Feature {
+
+    @Override
+    public List<CommandGroup> commands() {
+        return List.of(
+                new AuthCommands(shared.sessions(), shared.connections(), shared.clients(), watchdog),
+                new UserCommands(shared.connections()),
+                new RoleCommands(shared.connections()),
+                new AccessCommands(shared.connections()));
+    }
+
+    /** Does the work of the process that {@code watchdog} starts. */
+    public static void runWatchdog(EtcdClientFactory clients, InputStream fromConsole, OutputStream toConsole)
+            throws IOException, InterruptedException {
+        AuthWatchdog.serve(clients, fromConsole, toConsole);
+    }
+}

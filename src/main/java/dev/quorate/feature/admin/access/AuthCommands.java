@@ -1,0 +1,94 @@
+package dev.quorate.feature.admin.access;
+
+import dev.quorate.adapter.etcd.Access;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.Connections;
+import dev.quorate.session.Sessions;
+import java.time.Duration;
+import java.util.List;
+
+/** {@code auth …}. */
+public final class AuthCommands implements CommandGroup {
+
+    private static final Flag<Duration> CONFIRM_WITHIN = Flag.value(
+            "confirm-within",
+            ValueTypes.DURATION,
+            Duration.ofSeconds(60),
+            "at a terminal: time to confirm before authentication is disabled again");
+    private static final Flag<Boolean> VERIFY_LOGIN = Flag.bool(
+            "verify-login", "in a script: leaves authentication disabled unless this login has the role root");
+
+    private final Connections connections;
+    private final AuthGuard guard;
+
+    public AuthCommands(Sessions sessions, Connections connections, EtcdClientFactory clients, List<String> watchdog) {
+        this.connections = connections;
+        this.guard = new AuthGuard(sessions, connections, clients, watchdog);
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("auth enable", "Enables authentication: every client must log in")
+                        .group(AccessWords.GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.DISRUPTS)
+                        .details("""
+                            Needs a user root, which is granted the role root if it lacks it.
+
+                            At a terminal, root's login is tried on a second connection, and authentication is disabled
+                            again if that fails or you do not confirm in time. A second process does this even if the
+                            console is killed. In a script or with --yes, it is enabled at once, as by etcdctl.
+
+                              user add root
+                              auth enable
+                              set user root
+                            """)
+                        .flags(CONFIRM_WITHIN, VERIFY_LOGIN)
+                        .runs(this::enable),
+                CommandSpec.named("auth disable", "Disables authentication: clients need no login")
+                        .example("auth disable")
+                        .group(AccessWords.GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.DISRUPTS)
+                        .runs(this::disable),
+                CommandSpec.named("auth status", "Shows whether authentication is enabled (etcd 3.5 and newer)")
+                        .example("auth status")
+                        .group(AccessWords.GROUP)
+                        .answeredByMembers()
+                        .runs(this::status));
+    }
+
+    private void enable(Invocation line) throws InterruptedException {
+        Access access = access();
+        if (!RootUser.exists(access)) {
+            access.enable(); // etcd refuses, and says why
+        } else if ((line.interactive() || line.get(VERIFY_LOGIN)) && !line.dryRun()) {
+            guard.enableOnTrial(line, line.get(CONFIRM_WITHIN));
+        } else {
+            RootUser.giveRole(access);
+            access.enable();
+        }
+        line.print(new AuthSwitchView(true));
+    }
+
+    private void disable(Invocation line) {
+        guard.beforeDisabling(line);
+        access().disable();
+        line.print(new AuthSwitchView(false));
+    }
+
+    private void status(Invocation line) {
+        line.print(new AuthStatusView(access().status()));
+    }
+
+    private Access access() {
+        return connections.client().access();
+    }
+}

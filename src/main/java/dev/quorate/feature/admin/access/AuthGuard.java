@@ -1,0 +1,94 @@
+package dev.quorate.feature.admin.access;
+
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
+import dev.quorate.base.concurrent.Rollback;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.session.Connections;
+import dev.quorate.session.Sessions;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Keeps an operator at a terminal from enabling or disabling authentication by mistake. Scripts are not asked, as in etcdctl.
+ */
+record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory clients, List<String> watchdogCommand) {
+
+    /**
+     * Enables authentication with a trial login. At a terminal, it is disabled again unless the operator then confirms.
+     *
+     * @param limit how long to wait for that confirmation
+     */
+    void enableOnTrial(Invocation line, Duration limit) throws InterruptedException {
+        AuthTrial trial =
+                new AuthTrial(clients, connections.settings(), UUID.randomUUID().toString());
+        if (trial.isEnabled()) {
+            return;
+        }
+        ask(line, "clients that do not log in will be refused");
+        EtcdSettings login = login(line, trial.settings());
+        RootUser.giveRole(connections.client().access());
+        AuthWatchdog watchdog = AuthWatchdog.start(watchdogCommand, trial, login, line::note);
+        try {
+            trial.enable(login);
+            if (line.interactive()) {
+                watchdog.countDown(limit);
+                keepIfConfirmed(line, limit, trial, login);
+            }
+        } finally {
+            watchdog.end(trial.undoFailed().get());
+        }
+    }
+
+    /** The login of the session if it has one, else root with the password that the operator types. */
+    private static EtcdSettings login(Invocation line, EtcdSettings session) {
+        if (session.credentials().isPresent() || !line.interactive()) {
+            return session;
+        }
+        String alternative = session.tls().certificate().isPresent() ? " (empty to log in by certificate)" : "";
+        String password = new String(line.readSecret("Password of root" + alternative + ": "));
+        return password.isEmpty() ? session : session.withCredentials(new Credentials(RootUser.NAME, password));
+    }
+
+    private void keepIfConfirmed(Invocation line, Duration limit, AuthTrial trial, EtcdSettings login)
+            throws InterruptedException {
+        boolean confirmed;
+        try (Rollback rollback = trial.rollback(login)) {
+            line.note("authentication is enabled and the login works; check your clients now");
+            confirmed = new Confirmation(line)
+                    .within(
+                            limit,
+                            "Keep it? Without a yes it is disabled in " + DurationText.text(limit) + ". (yes/no) ");
+            if (confirmed) {
+                rollback.cancel();
+            }
+        }
+        // A yes to a console that was suspended can come after the watchdog has acted.
+        if (!confirmed || !trial.isEnabled()) {
+            throw OperatorException.of(
+                    ExitCode.INTERRUPTED,
+                    "not confirmed: authentication is disabled again",
+                    "for more time: auth enable --confirm-within 10m");
+        }
+        if (sessions.current().login().isEmpty()) {
+            line.note("log in to continue: set user root");
+        }
+    }
+
+    void beforeDisabling(Invocation line) {
+        ask(line, "every client that can reach the cluster will be able to read and change everything");
+    }
+
+    private static void ask(Invocation line, String consequence) {
+        if (line.interactive()) {
+            new Confirmation(line).of(new Risk.Disruption(consequence));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.quorate.feature.admin.access;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The flags for the password of a new user, and the prompts for a new password. */
+final class NewPassword {
+
+    static final Flag<Boolean> INTERACTIVE =
+            Flag.bool("interactive", true, "asks for the password twice; =false reads a line of standard input");
+    static final Flag<Optional<String>> GIVEN = Flag.optional(
+            "new-user-password", ValueTypes.PASSWORD, "the password; anyone who can see this line can read it");
+    static final Flag<Boolean> NONE = Flag.bool(
+            "no-password", "no password: the user logs in with a certificate whose common name is the user name");
+
+    private NewPassword() {}
+
+    /** Reads the password of {@code user} from standard input, or asks for it. */
+    static String of(Invocation line, String user) {
+        if (line.get(INTERACTIVE)) {
+            return askTwice(line, user);
+        }
+        return new String(line.readSecret(""));
+    }
+
+    private static String askTwice(Invocation line, String user) {
+        char[] password = ask(line, "Password of " + user + ": ");
+        if (password.length == 0) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "empty password", "use --no-password to add a user without a password");
+        }
+        char[] again = ask(line, "Type password of " + user + " again for confirmation: ");
+        if (!Arrays.equals(password, again)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "given passwords are different", "type the same password twice");
+        }
+        return new String(password);
+    }
+
+    /** Asks for a password. If there is no terminal, the prompt goes to standard output, as in etcdctl. */
+    private static char[] ask(Invocation line, String prompt) {
+        if (line.interactive()) {
+            return line.readSecret(prompt);
+        }
+        try {
+            line.output().write(Bytes.of(prompt + "\n").unsafeArray());
+        } catch (IOException e) {
+            Failure failure = Failure.of(ExitCode.IO, "cannot write standard output: " + e.getMessage());
+            throw new OperatorException(failure, e);
+        }
+        return line.readSecret("");
+    }
+}

@@ -1,0 +1,54 @@
+package dev.quorate.feature.admin.access;
+
+import dev.quorate.adapter.etcd.Access;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
+import java.util.Optional;
+
+/** @param password empty for a user without a password, who cannot log in with one */
+record NewUser(String name, Optional<String> password) {
+
+    /**
+     * Creates a user from {@code word}, which is {@code name} or {@code name:password}, and the flags. If a flag gives the
+     * password or says that there is none, the whole word is the name, even with a colon.
+     */
+    static NewUser of(Invocation line, String word) {
+        if (line.get(NewPassword.NONE)) {
+            return new NewUser(word, Optional.empty());
+        }
+        Optional<String> given = line.get(NewPassword.GIVEN).filter(password -> !password.isEmpty());
+        if (given.isPresent()) {
+            return new NewUser(word, given);
+        }
+        int colon = word.indexOf(':');
+        if (colon < 0) {
+            return warned(line, new NewUser(word, Optional.of(NewPassword.of(line, word))));
+        }
+        if (colon == 0) {
+            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "empty user name is not allowed", "write name:password");
+        }
+        return warned(line, new NewUser(word.substring(0, colon), Optional.of(word.substring(colon + 1))));
+    }
+
+    /** Warns about an empty password: etcd accepts it, and then anyone can log in with an empty password. */
+    private static NewUser warned(Invocation line, NewUser user) {
+        if (user.password().filter(String::isEmpty).isPresent()) {
+            line.note("Warning: the password of " + user.name() + " is empty, so anyone can log in as " + user.name());
+        }
+        return user;
+    }
+
+    ResponseHeader add(Access access) {
+        if (password.isEmpty()) {
+            return access.addUserWithoutPassword(name);
+        }
+        return access.addUser(name, password.get());
+    }
+
+    @Override
+    public String toString() {
+        return "NewUser[" + name + "]";
+    }
+}

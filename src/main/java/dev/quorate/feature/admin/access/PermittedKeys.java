@@ -1,0 +1,70 @@
+package dev.quorate.feature.admin.access;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.output.Quoting;
+import java.util.Optional;
+
+/** The arguments and flags that say which keys a permission is for. */
+record PermittedKeys(
+        Argument<String> key, Argument<Optional<String>> end, Flag<Boolean> prefix, Flag<Boolean> fromKey) {
+
+    /** The first possible key. It replaces an empty key, which a permission cannot have. */
+    private static final Bytes FIRST = Bytes.wrap(new byte[] {0});
+
+    static PermittedKeys named(String verb) {
+        return new PermittedKeys(
+                Argument.required("key", ValueTypes.KEY, "the key, or the first of a range"),
+                Argument.optional("endkey", ValueTypes.KEY, "end of the range (exclusive)"),
+                Flag.bool("prefix", verb + " all keys that begin with the key"),
+                Flag.bool("from-key", verb + " all keys from the key on, in byte order"));
+    }
+
+    KeyRange of(Values line) {
+        Bytes first = Bytes.of(line.get(key));
+        Optional<String> last = line.get(end);
+        boolean byPrefix = line.get(prefix);
+        boolean open = line.get(fromKey);
+        if (byPrefix && open) {
+            throw refused("--from-key and --prefix flags are mutually exclusive", "leave out one of them");
+        }
+        if (last.isPresent() && (byPrefix || open)) {
+            throw refused(
+                    "unexpected endkey argument with --" + (open ? "from-key" : "prefix") + " flag", "leave it out");
+        }
+        if (last.isPresent() && first.isEmpty()) {
+            throw refused("a range cannot begin with an empty key", "for all keys write \"\" --prefix");
+        }
+        if (byPrefix || open) {
+            return byPrefix ? KeyRange.prefix(first) : KeyRange.from(first);
+        }
+        return last.map(word -> KeyRange.between(first, Bytes.of(word)))
+                .orElseGet(() -> KeyRange.single(first.isEmpty() ? FIRST : first));
+    }
+
+    /** A hint if the key looks like a pattern or a folder, neither of which etcd supports. */
+    Optional<String> takenLiterally(Values line) {
+        String word = line.get(key);
+        boolean pattern = word.endsWith("*") || word.contains("/*/");
+        boolean folder = word.endsWith("/") && KeyRange.single(Bytes.of(word)).equals(of(line));
+        if (!pattern && !folder || line.get(end).isPresent()) {
+            return Optional.empty();
+        }
+        String meant = pattern ? word.substring(0, word.indexOf('*')) : word;
+        String taken = line.get(prefix) || line.get(fromKey)
+                ? "the * in " + Quoting.of(word) + " is taken literally"
+                : Quoting.of(word) + " is one key" + (pattern ? ", not a pattern" : "");
+        String prefixed = Quoting.of(meant);
+        return Optional.of(taken + "; write " + prefixed + " --prefix for all keys that begin with " + prefixed);
+    }
+
+    private static OperatorException refused(String what, String hint) {
+        return OperatorException.of(ExitCode.BAD_ARGUMENTS, what, hint);
+    }
+}

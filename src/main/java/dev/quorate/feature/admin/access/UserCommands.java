@@ -1,0 +1,126 @@
+package dev.quorate.feature.admin.access;
+
+import dev.quorate.adapter.etcd.Access;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.Connections;
+import java.util.List;
+
+/** {@code user …}. */
+public final class UserCommands implements CommandGroup {
+
+    private static final String ADD_DETAILS = """
+            Asks for the password twice; --interactive=false reads it from standard input.
+
+              user add ann
+              user add ann --new-user-password @file:password-file
+              user add ann --no-password       # ann is the common name of a certificate
+            """;
+    private static final Argument<String> NEW_USER =
+            Argument.required("user[:password]", ValueTypes.LOGIN.named("user"), "name of the new user");
+    private static final Flag<Boolean> DETAIL = Flag.bool("detail", "also shows the permissions of each role");
+
+    private final Connections connections;
+
+    public UserCommands(Connections connections) {
+        this.connections = connections;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                command("user add", "Adds a user")
+                        .sends("Auth.UserAdd")
+                        .effect(Effect.WRITES)
+                        .details(ADD_DETAILS)
+                        .arguments(NEW_USER)
+                        .flags(NewPassword.INTERACTIVE, NewPassword.GIVEN, NewPassword.NONE)
+                        .runs(this::add),
+                command("user delete", "Deletes a user")
+                        .example("user delete ann")
+                        .effect(Effect.DISRUPTS)
+                        .arguments(AccessWords.USER)
+                        .runs(this::delete),
+                command("user get", "Shows the roles of a user")
+                        .example("user get ann --detail")
+                        .arguments(AccessWords.USER)
+                        .flags(DETAIL)
+                        .runs(this::get),
+                command("user list", "Lists the users").example("user list").runs(this::list),
+                command("user passwd", "Changes the password of a user")
+                        .sends("Auth.UserChangePassword")
+                        .example("user passwd ann")
+                        .effect(Effect.DISRUPTS)
+                        .details("Asks for the password twice; --interactive=false reads it from standard input.")
+                        .arguments(AccessWords.USER_WITH_PASSWORD)
+                        .flags(NewPassword.INTERACTIVE)
+                        .runs(this::changePassword),
+                command("user grant-role", "Grants a role to a user")
+                        .example("user grant-role ann app")
+                        .effect(Effect.WRITES)
+                        .arguments(AccessWords.USER, AccessWords.ROLE)
+                        .runs(this::grantRole),
+                command("user revoke-role", "Revokes a role from a user")
+                        .example("user revoke-role ann app")
+                        .effect(Effect.DISRUPTS)
+                        .arguments(AccessWords.USER, AccessWords.ROLE)
+                        .runs(this::revokeRole));
+    }
+
+    private static CommandSpec.Builder command(String words, String summary) {
+        return CommandSpec.named(words, summary).group(AccessWords.GROUP).answeredByMembers();
+    }
+
+    private void add(Invocation line) {
+        NewUser user = NewUser.of(line, line.get(NEW_USER));
+        line.print(ChangeView.ofUser(user.name(), "created", user.add(access())));
+    }
+
+    private void delete(Invocation line) {
+        String user = line.get(AccessWords.USER);
+        line.print(ChangeView.ofUser(user, "deleted", access().deleteUser(user)));
+    }
+
+    private void get(Invocation line) {
+        String user = line.get(AccessWords.USER);
+        Access access = access();
+        Access.Names roles = access.rolesOf(user);
+        if (line.get(DETAIL)) {
+            UserDetail.print(user, roles.names(), access, line);
+            return;
+        }
+        line.print(new UserView(user, roles));
+    }
+
+    private void list(Invocation line) {
+        line.print(new NamesView("user", access().users()));
+    }
+
+    private void changePassword(Invocation line) {
+        String user = line.get(AccessWords.USER_WITH_PASSWORD);
+        ResponseHeader header = access().changePassword(user, NewPassword.of(line, user));
+        line.print(ChangeView.ofPassword(user, header));
+    }
+
+    private void grantRole(Invocation line) {
+        String user = line.get(AccessWords.USER);
+        String role = line.get(AccessWords.ROLE);
+        line.print(ChangeView.ofGrant(user, role, "is granted to", access().grantRole(user, role)));
+    }
+
+    private void revokeRole(Invocation line) {
+        String user = line.get(AccessWords.USER);
+        String role = line.get(AccessWords.ROLE);
+        line.print(ChangeView.ofGrant(user, role, "is revoked from", access().revokeRole(user, role)));
+    }
+
+    private Access access() {
+        return connections.client().access();
+    }
+}

@@ -1,0 +1,38 @@
+package dev.quorate.feature.admin.access;
+
+import dev.quorate.adapter.etcd.Access;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.OutputFormat;
+import java.util.List;
+
+/** {@code user get --detail}: a user and the permissions of each role. */
+final class UserDetail {
+
+    private UserDetail() {}
+
+    /**
+     * In etcdctl's formats, prints a heading and one result for each role, as etcdctl does. In other formats, prints a single
+     * result.
+     */
+    static void print(String user, List<String> roles, Access access, Invocation line) {
+        if (together(line.format())) {
+            List<RoleView> views = roles.stream()
+                    .map(role -> new RoleView(role, access.permissionsOf(role)))
+                    .toList();
+            line.print(new UserDetailView(user, views));
+            return;
+        }
+        line.print(new HeadingView("User: " + user));
+        for (String role : roles) {
+            line.print(new HeadingView(""));
+            line.print(new RoleView(role, access.permissionsOf(role)));
+        }
+    }
+
+    private static boolean together(OutputFormat format) {
+        return switch (format) {
+            case TABLE, YAML, AUTO, CSV, MD, JSONL -> true;
+            case SIMPLE, JSON, FIELDS, PROTOBUF -> false;
+        };
+    }
+}

@@ -1,0 +1,173 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.adoption.Adoption;
+import dev.quorate.change.home.ClientSettings;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.JoinedMembers;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.change.operation.RandomToken;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberUrls;
+import dev.quorate.model.spec.TlsMode;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.ClusterFiles;
+import dev.quorate.session.Connections;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** {@code cluster adopt}. */
+public final class AdoptCommands implements CommandGroup {
+
+    static final Flag<List<String>> HOSTS = Flag.repeated(
+            "host",
+            ValueTypes.TEXT.named("member=host").completing(CompletionKind.HOST),
+            "host SSH connects to for a member, if not the one in its URL");
+    static final Flag<List<String>> ADDRESSES = Flag.list(
+            "hosts",
+            ValueTypes.TEXT.named("address"),
+            "finds the members on these hosts instead of asking the cluster, which may be down");
+    static final Flag<Optional<String>> UNIT =
+            Flag.optional("unit", ValueTypes.TEXT.named("unit"), "the unit that starts etcd, if it is not found");
+    static final Flag<Boolean> ACCEPT_NEW =
+            Flag.bool("accept-new", "accepts and remembers unknown host keys without asking");
+
+    private static final Flag<Boolean> COPY =
+            Flag.bool("copy-certificate", "with --hosts: copies a member's certificate and key here, to connect with");
+
+    private final ClusterHosts hosts;
+    private final QuorateHome home;
+    private final BiConsumer<String, UnaryOperator<EtcdSettings>> saving;
+    private final Function<String, EtcdSettings> offered;
+    private final ClusterAdopter adopting;
+    private final NewCluster newCluster;
+
+    /**
+     * @param saving saves the session's connection under the name of the cluster, with a change made to it
+     * @param offered see {@link ClusterChoice#connectionTo}
+     */
+    public AdoptCommands(
+            QuorateHome home,
+            Connections connections,
+            ClusterHosts hosts,
+            BiConsumer<String, UnaryOperator<EtcdSettings>> saving,
+            Function<String, EtcdSettings> offered) {
+        this.offered = offered;
+        this.home = home;
+        this.hosts = hosts;
+        this.saving = saving;
+        this.adopting = new ClusterAdopter(connections, hosts);
+        this.newCluster = new NewCluster(new ClusterFiles(home.clusters()), RandomToken::next);
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("cluster adopt", "Creates a cluster file from a running cluster")
+                .group("Cluster")
+                .details(ClusterHelp.ADOPT)
+                .arguments(ClusterExchangeCommands.NEW_NAME)
+                .flags(
+                        HOSTS,
+                        ADDRESSES,
+                        COPY,
+                        UNIT,
+                        ClusterFlags.SSH_USER,
+                        ACCEPT_NEW,
+                        ClusterChoice.FILE,
+                        ClusterFlags.FORCE,
+                        ClusterFlags.PRINT)
+                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                .runs(this::adopt));
+    }
+
+    private void adopt(Invocation line) throws IOException, InterruptedException {
+        String name = line.get(ClusterExchangeCommands.NEW_NAME);
+        requireHostsToCopyFrom(line);
+        newCluster.requireFree(line, name);
+        Adoption adoption = adopting.adopt(line);
+        adoption.remarks().forEach(line::note);
+        newCluster.write(line, adoption.spec(), "The cluster " + name + ", as found on its hosts.");
+        if (!line.get(ClusterFlags.PRINT) && !line.dryRun()) {
+            remember(adoption.spec());
+            saveConnection(line, adoption.spec());
+            line.note(next(line, name));
+        }
+    }
+
+    private static String next(Invocation line, String name) {
+        return line.get(ADDRESSES).isEmpty()
+                ? "next: cluster lint " + name + ", then cluster drift " + name
+                : "next: recover " + name;
+    }
+
+    private static void requireHostsToCopyFrom(Invocation line) {
+        if (line.get(COPY) && line.get(ADDRESSES).isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--copy-certificate needs --hosts",
+                    "name the host of a member with --hosts");
+        }
+    }
+
+    /** Records that the cluster exists, so that it is not created again. */
+    private void remember(ClusterSpec spec) {
+        ClusterHome kept = new ClusterHome(home.cluster(spec.name()));
+        JoinedMembers.keep(kept, spec);
+        RevisionRecord.write(kept, 0);
+        ClusterFile.write(kept.adopted(), spec.name() + "\n", true);
+        if (Files.exists(kept.file())) {
+            KnownCluster.of(ClusterFile.read(kept.file()), home).recordApplied();
+        }
+    }
+
+    private void saveConnection(Invocation line, ClusterSpec spec) throws IOException, InterruptedException {
+        if (line.get(ADDRESSES).isEmpty()) {
+            saving.accept(spec.name(), UnaryOperator.identity());
+            return;
+        }
+        EtcdSettings.Tls tls = tls(line, spec).orElse(offered.apply(spec.name()).tls());
+        saving.accept(spec.name(), given -> given.withEndpoints(endpoints(spec)).withTls(tls));
+        if (spec.tls().clients() == TlsMode.MUTUAL && tls.certificate().isEmpty()) {
+            line.note(
+                    "the members need a client certificate: run this again with --force, and with --copy-certificate or with --cacert, --cert and --key");
+        }
+    }
+
+    /** How to connect to a cluster that was found by SSH; empty to use the files of the session. */
+    private Optional<EtcdSettings.Tls> tls(Invocation line, ClusterSpec spec) throws IOException, InterruptedException {
+        if (spec.tls().clients() != TlsMode.MUTUAL || !line.get(COPY)) {
+            return ClientSettings.withoutFiles(spec);
+        }
+        Path directory = home.cluster(spec.name());
+        EtcdSettings.Tls copied = new MemberLogin(spec, directory).copy(hosts, line.get(ADDRESSES));
+        line.note("copied the certificate and key of a member to " + directory);
+        return Optional.of(copied);
+    }
+
+    private static List<Endpoint> endpoints(ClusterSpec spec) {
+        return spec.members().stream()
+                .map(new MemberUrls(spec)::advertiseClients)
+                .map(Endpoint::new)
+                .toList();
+    }
+}

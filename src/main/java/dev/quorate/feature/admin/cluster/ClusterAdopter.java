@@ -1,0 +1,132 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.adoption.Adopter;
+import dev.quorate.change.adoption.Adoption;
+import dev.quorate.change.adoption.HostAdopter;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.SshSpec;
+import dev.quorate.session.Connections;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.ProbeResult;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Adopts the cluster the session is connected to, or the one on the hosts that the line names. */
+final class ClusterAdopter {
+
+    private static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
+
+    private final Connections connections;
+    private final ClusterHosts hosts;
+
+    ClusterAdopter(Connections connections, ClusterHosts hosts) {
+        this.connections = connections;
+        this.hosts = hosts;
+    }
+
+    Adoption adopt(Values line) throws InterruptedException {
+        SshSpec ssh =
+                line.get(ClusterFlags.SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
+        SshSpec once = line.get(AdoptCommands.ACCEPT_NEW) ? ssh.acceptingNew() : ssh;
+        String name = line.get(ClusterExchangeCommands.NEW_NAME);
+        List<String> addresses = line.get(AdoptCommands.ADDRESSES);
+        if (!addresses.isEmpty()) {
+            try (ClusterHosts.Hosts open = hosts.open(
+                    ClusterSpec.of(name, HostAdopter.unnamed(addresses)).withSsh(once))) {
+                return new HostAdopter(open::of, line.get(AdoptCommands.UNIT), ssh).adopt(name, addresses);
+            }
+        }
+        ClusterState state = state();
+        List<Member> members = state.members().stream().map(MemberState::member).toList();
+        List<NodeSpec> nodes = Adopter.nodes(members, ways(state, line));
+        try (ClusterHosts.Hosts open = hosts.open(ClusterSpec.of(name, nodes).withSsh(once))) {
+            Adoption adoption = new Adopter(open::of)
+                    .adopt(nodes, new Adopter.Request(name, version(state), line.get(AdoptCommands.UNIT), ssh));
+            return connections
+                    .settings()
+                    .tls()
+                    .certificate()
+                    .map(file -> adoption.withClient(PemFiles.certificates(file).getFirst()))
+                    .orElse(adoption);
+        }
+    }
+
+    private ClusterState state() throws InterruptedException {
+        ProbeResult look = ClusterProbe.look(connections.client(), LONGEST_LOOK);
+        if (look instanceof ClusterState state) {
+            return state;
+        }
+        throw OperatorException.of(
+                ExitCode.BAD_CONNECTION,
+                "no endpoint answers, so the members are unknown" + why((ProbeResult.Nothing) look),
+                "connect to the cluster first: connect ENDPOINTS --cacert ... --cert ... --key ...; if it is down, name its hosts with --hosts");
+    }
+
+    private static String why(ProbeResult.Nothing nothing) {
+        return nothing.replies().stream()
+                .flatMap(reply -> reply.failure().stream())
+                .map(failure -> ": " + failure.what())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The oldest version among the members that answer. */
+    private static EtcdVersion version(ClusterState state) {
+        return state.members().stream()
+                .flatMap(member -> member.status().stream())
+                .flatMap(status -> EtcdVersion.parse(status.version()).stream())
+                .min(Comparator.naturalOrder())
+                .orElseThrow(() -> OperatorException.of(ExitCode.BAD_CONNECTION, "no member reports its version"));
+    }
+
+    /** The hosts of members whose names do not resolve on this machine, by the endpoints at which they answered. */
+    private static Map<String, String> reached(ClusterState state) {
+        Map<String, String> ways = new LinkedHashMap<>();
+        for (MemberState member : state.members()) {
+            boolean known = Adopter.nodes(List.of(member.member()), Map.of()).stream()
+                    .allMatch(node -> resolves(node.address()));
+            if (!known) {
+                member.endpoint().ifPresent(endpoint -> ways.put(member.name(), endpoint.host()));
+            }
+        }
+        return ways;
+    }
+
+    private static boolean resolves(String host) {
+        try {
+            return InetAddress.getByName(host) != null;
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
+    private static Map<String, String> ways(ClusterState state, Values line) {
+        Map<String, String> ways = reached(state);
+        for (String word : line.get(AdoptCommands.HOSTS)) {
+            int equals = word.indexOf('=');
+            if (equals <= 0 || equals == word.length() - 1) {
+                throw OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS,
+                        "\"" + word + "\" does not name a member's host",
+                        "write MEMBER=HOST, such as etcd1=203.0.113.1");
+            }
+            ways.put(word.substring(0, equals), word.substring(equals + 1));
+        }
+        return ways;
+    }
+}

@@ -1,0 +1,212 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.Sha256;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.journal.ChangeOrder;
+import dev.quorate.change.journal.RollingFlags;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.runner.MemberChanges;
+import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.runner.RollingChange;
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.view.DriftView;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.session.ClusterContexts;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import dev.quorate.session.passphrase.Passphrases;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** {@code cluster plan}, {@code up}, {@code drift}, {@code restart} and {@code down}. */
+public final class ClusterCommands implements CommandGroup {
+
+    private static final Flag<Boolean> FULL = Flag.bool("full", "shows new files in full, and each host separately");
+    private static final Flag<List<String>> MEMBERS = Flag.repeated(
+            "member",
+            ValueTypes.TEXT.named("name").completing(CompletionKind.HOST),
+            "only this member; can be repeated");
+    private static final Flag<Boolean> PURGE = Flag.bool("purge", "deletes the members' data permanently");
+    private static final Flag<Optional<String>> MEMBER = Flag.optional(
+            "member",
+            ValueTypes.TEXT.named("name").completing(CompletionKind.HOST),
+            "only this member; the others keep running");
+    private static final Flag<Boolean> LAST = Flag.bool("last", "allows removing the last member");
+
+    private final ClusterChoice choice;
+    private final Supplier<OperationRunner> operations;
+    private final Supplier<Passphrases> passphrases;
+    private final Supplier<ClusterContexts> contexts;
+    private final CommandSpec.Handler status;
+
+    public ClusterCommands(
+            ClusterChoice choice,
+            Supplier<OperationRunner> operations,
+            Supplier<Passphrases> passphrases,
+            Supplier<ClusterContexts> contexts,
+            CommandSpec.Handler status) {
+        this.choice = choice;
+        this.operations = operations;
+        this.passphrases = passphrases;
+        this.contexts = contexts;
+        this.status = status;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                command(choice, "plan", "Shows the changes that 'cluster up' would make", Effect.READS)
+                        .example("cluster plan prod")
+                        .flags(MemberChanges.PARK, RollingFlags.OUTAGE, FULL)
+                        .details(ClusterHelp.PLAN)
+                        .explainable()
+                        .runs(this::plan),
+                command(choice, "up", "Builds the cluster on its hosts, or repairs what is missing", Effect.DISRUPTS)
+                        .example("cluster up prod")
+                        .flags(
+                                MemberChanges.PARK,
+                                RollingFlags.OUTAGE,
+                                PassphraseFlags.FILE,
+                                PassphraseFlags.ENVIRONMENT)
+                        .flags(PlanHash.APPROVE)
+                        .details(ClusterHelp.UP)
+                        .runs(this::up),
+                command(choice, "drift", "Shows where the hosts differ from the cluster file", Effect.READS)
+                        .example("cluster drift prod")
+                        .flags(FULL)
+                        .details(ClusterHelp.DRIFT)
+                        .explainable()
+                        .runs(this::drift),
+                command(choice, "restart", "Restarts members one after another while the others serve", Effect.DISRUPTS)
+                        .flags(MEMBERS, RollingFlags.OUTAGE, RollingFlags.SOAK)
+                        .flags(PlanHash.APPROVE)
+                        .details(ClusterHelp.RESTART)
+                        .runs(this::restart),
+                command(choice, "down", "Removes a cluster, or one member, from its hosts", Effect.DESTROYS)
+                        .example("cluster down prod")
+                        .flags(MEMBER, PURGE, LAST)
+                        .flags(PlanHash.APPROVE)
+                        .details(ClusterHelp.DOWN)
+                        .runs(this::down));
+    }
+
+    /** A command {@code cluster WORD} that works on the hosts of a cluster. */
+    static CommandSpec.Builder command(ClusterChoice choice, String word, String summary, Effect effect) {
+        return CommandSpec.named("cluster " + word, summary)
+                .group("Cluster")
+                .longRunning()
+                .effect(effect)
+                .changes(choice::target)
+                .arguments(ClusterChoice.NAME)
+                .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+    }
+
+    private void plan(Invocation line) {
+        KnownCluster cluster = choice.cluster(line);
+        cluster.remarks().forEach(line::note);
+        operations.get().show(line, cluster, new ClusterUp(options(line)), line.get(FULL));
+    }
+
+    private PlanOptions options(Invocation line) {
+        return new PlanOptions(
+                line.get(MemberChanges.PARK),
+                line.get(RollingFlags.OUTAGE),
+                passphrases.get().once(line));
+    }
+
+    private void drift(Invocation line) {
+        KnownCluster cluster = choice.cluster(line);
+        PlanReport report = operations.get().preview(cluster, new ClusterUp(PlanOptions.NONE));
+        DriftView drift = DriftView.of(report, cluster.spec(), line.get(FULL));
+        line.print(drift);
+        drift.remark().ifPresent(line::note);
+        requireAgreement(drift, report, cluster.document().file());
+    }
+
+    private static void requireAgreement(DriftView drift, PlanReport report, Path file) {
+        report.requireClearAsShown();
+        if (!drift.agrees()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR, "the hosts differ from " + file, "'cluster up' applies the cluster file");
+        }
+        if (report.differs()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the hosts differ from " + file + " in ways that 'cluster up' does not change",
+                    "each warning says what to do about it");
+        }
+    }
+
+    private void up(Invocation line) throws Exception {
+        KnownCluster cluster = choice.cluster(line);
+        cluster.remarks().forEach(line::note);
+        apply(line, cluster, orderOf(cluster));
+    }
+
+    private static ChangeOrder orderOf(KnownCluster cluster) {
+        String sum = Sha256.of(cluster.document().text().getBytes(StandardCharsets.UTF_8));
+        return new ChangeOrder(ChangeOrder.Kind.UP, List.of(sum), Duration.ZERO);
+    }
+
+    /** @throws OperatorException if {@code order} was given for another cluster file, whose changes this one would undo */
+    void apply(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+        if (!order.isSameAs(orderOf(cluster))) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "'cluster up' was started with another cluster file than "
+                            + cluster.document().file(),
+                    "name that file with --file; or run 'cluster abort', then 'cluster up' to apply this one");
+        }
+        new RollingChange(operations.get(), order).run(line, cluster, new ClusterUp(options(line), this::arrive), true);
+    }
+
+    private void arrive(Invocation line, KnownCluster cluster) throws Exception {
+        String name = cluster.spec().name();
+        contexts.get()
+                .use(name, operations.get().connection(cluster))
+                .ifPresent(
+                        before -> line.note("switched from " + before + " to " + name + "; to go back: use " + before));
+        status.run(line);
+    }
+
+    private void restart(Invocation line) throws Exception {
+        KnownCluster cluster = choice.cluster(line);
+        RestartMembers restart = new RestartMembers(cluster.members(line.get(MEMBERS)), RollingFlags.rules(line));
+        ChangeOrder order = new ChangeOrder(
+                ChangeOrder.Kind.RESTART,
+                List.copyOf(restart.members()),
+                restart.rules().soak());
+        new RollingChange(operations.get(), order).run(line, cluster, restart, true);
+    }
+
+    void resumeRestart(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+        RestartMembers restart = new RestartMembers(cluster.members(order.arguments()), order.rules(line), true);
+        new RollingChange(operations.get(), order).run(line, cluster, restart, true);
+    }
+
+    private void down(Invocation line) throws Exception {
+        KnownCluster cluster = choice.cluster(line);
+        ClusterDown down = new ClusterDown(
+                cluster.spec(),
+                line.get(MEMBER).map(cluster::member),
+                line.get(PURGE),
+                name -> contexts.get().forget(name));
+        down.requireOthers(line.get(LAST));
+        operations.get().run(line, cluster, down);
+    }
+}

@@ -1,0 +1,157 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.RemovalStages;
+import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.change.step.member.RemoveMember;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.Obstacles;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Removes a cluster, or one of its members, from its hosts.
+ *
+ * @param member empty for the whole cluster
+ * @param purge whether to delete the data instead of moving it aside
+ * @param gone receives the name of the cluster once all of it is removed
+ */
+record ClusterDown(ClusterSpec spec, Optional<NodeSpec> member, boolean purge, Consumer<String> gone)
+        implements ClusterOperation {
+
+    /** Runs nothing after the removal. */
+    ClusterDown(ClusterSpec spec, Optional<NodeSpec> member, boolean purge) {
+        this(spec, member, purge, _ -> {});
+    }
+
+    /**
+     * @param last whether the operator allows removing the last member
+     * @throws OperatorException if the member is the last one, so that removing it would end the cluster
+     */
+    void requireOthers(boolean last) {
+        if (member.isPresent() && spec.members().size() == 1 && !last) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "%s is the last member of %s: removing it ends the cluster"
+                            .formatted(member.get().name(), spec.name()),
+                    "add --last to remove it anyway");
+        }
+    }
+
+    @Override
+    public String name() {
+        return "cluster down";
+    }
+
+    /** If a host cannot be reached, the record of members stays as it is, because not all have been removed. */
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        List<NodeLayout> leaving = cluster.reached();
+        boolean allReached = leaving.size() == hosts(spec).size();
+        return Stage.sequence(
+                List.of(removeFromCluster(cluster)),
+                new RemovalStages(cluster, leaving, purge).stages(),
+                List.of(
+                        Stage.of(cluster.remember(staying(cluster))).onlyIf(allReached),
+                        deleteRecords(cluster).onlyIf(allReached && member.isEmpty())));
+    }
+
+    /** They would be taken for those of the next cluster with this name. */
+    private static Stage deleteRecords(OperationContext cluster) {
+        List<Path> records = Stream.of(cluster.home().schedule(), cluster.home().recovery())
+                .filter(Files::exists)
+                .toList();
+        return Stage.oneByOne(
+                records, file -> new KeepRecord(cluster.tools().here(), "delete record", file, Optional.empty()));
+    }
+
+    /** A single member is removed from the membership first, if other members stay. */
+    private Stage removeFromCluster(OperationContext cluster) {
+        List<NodeLayout> others = staying(cluster.all());
+        return member.isEmpty() || others.isEmpty()
+                ? Stage.NONE
+                : Stage.oneByOne(
+                        cluster.reached(),
+                        layout -> new RemoveMember(new JoiningMember(layout.node()), cluster.etcd(others)));
+    }
+
+    private List<NodeLayout> staying(List<NodeLayout> members) {
+        return members.stream().filter(layout -> !leaves(layout.member())).toList();
+    }
+
+    /** The members that stay on record; none if the whole cluster is removed. */
+    private List<String> staying(OperationContext cluster) {
+        return staying(cluster.all()).stream()
+                .filter(layout -> !layout.joins())
+                .map(layout -> layout.member().name())
+                .toList();
+    }
+
+    private boolean leaves(NodeSpec each) {
+        return member.isEmpty() || member.get().equals(each);
+    }
+
+    @Override
+    public List<NodeSpec> hosts(ClusterSpec cluster) {
+        return cluster.members().stream().filter(this::leaves).toList();
+    }
+
+    @Override
+    public boolean needs(NodeSpec host, KnownCluster cluster) {
+        return false;
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        requireNoRefusal(preview);
+        String what = member.map(each -> "member " + each.name() + " of " + spec.name())
+                .orElse("cluster " + spec.name());
+        String data = purge ? "its data will be deleted" : "its data will be moved aside";
+        Set<String> out = preview.obstacles().targets();
+        String except = out.isEmpty() ? "" : ", except " + String.join(", ", out);
+        return new Risk.Loss(
+                "%s will be removed from its hosts%s; %s".formatted(what, except, data),
+                member.map(NodeSpec::name).orElse(spec.name()));
+    }
+
+    private static void requireNoRefusal(PlanReport preview) {
+        if (preview.obstacles().outcomes().stream().anyMatch(StepOutcome::refused)) {
+            preview.requireClearAsShown();
+        }
+    }
+
+    /** Adds what to do if the member's host does not come back. */
+    @Override
+    public OperatorException explained(OperatorException failure) {
+        if (member.isEmpty() || !failure.failure().exitCode().equals(Obstacles.UNSEEN)) {
+            return failure;
+        }
+        String name = member.get().name();
+        return new OperatorException(failure.failure()
+                .withHint("run it again when the host is back; if it is gone for good: cluster shrink " + name));
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        if (member.isEmpty() && report.obstacles().none()) {
+            gone.accept(spec.name());
+        }
+    }
+}

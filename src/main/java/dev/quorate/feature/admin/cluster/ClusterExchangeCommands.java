@@ -1,0 +1,121 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.change.home.ClientSettings;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.SavedConnection;
+import dev.quorate.change.operation.RandomToken;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.source.ImportFormats;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Sessions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** {@code cluster import} and {@code cluster export}: exchange members and settings with other tools. */
+public final class ClusterExchangeCommands implements CommandGroup {
+
+    private static final String GROUP = "Cluster";
+    static final Argument<String> NEW_NAME =
+            Argument.required("name", ValueTypes.TEXT.named("name"), "name of the cluster");
+    static final Argument<Optional<String>> SOURCE = Argument.optional(
+            "source",
+            ValueTypes.TEXT.named("file").completing(CompletionKind.FILE),
+            "inventory, file of a member, or folder of such files; - for standard input");
+    static final Flag<Optional<ImportFormats.Kind>> KIND =
+            Flag.optional("as", ValueTypes.choice(ImportFormats.Kind.class), "source format (default: detected)");
+    static final Flag<Boolean> HCLOUD = Flag.bool("hcloud", "asks hcloud for the servers");
+    static final Flag<Optional<String>> SELECTOR = Flag.optional(
+            "selector", ValueTypes.TEXT.named("label=value"), "asks hcloud for the servers with these labels");
+    static final Flag<Optional<String>> ANSIBLE_GROUP = Flag.optional(
+            "group", ValueTypes.TEXT.named("group"), "group of the Ansible inventory (default: etcd, if there is one)");
+    private static final ValueType<Export> EXPORT = ValueTypes.choice(Export.class);
+    private static final Argument<Export> WHAT = Argument.required("format", EXPORT, "the format");
+
+    private final ClusterChoice choice;
+    private final NewCluster newCluster;
+    private final ClusterImport importing;
+    private final QuorateHome home;
+    private final SavedConnection wayIn;
+
+    /** @param local this machine, on which hcloud is run */
+    public ClusterExchangeCommands(QuorateHome home, Sessions sessions, Host local, SavedConnection wayIn) {
+        this(home, sessions, local, wayIn, RandomToken::next);
+    }
+
+    ClusterExchangeCommands(
+            QuorateHome home, Sessions sessions, Host local, SavedConnection wayIn, Supplier<String> tokens) {
+        this.choice = new ClusterChoice(home, sessions);
+        this.newCluster = new NewCluster(choice.files(), tokens);
+        this.importing = new ClusterImport(local);
+        this.home = home;
+        this.wayIn = wayIn;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named(
+                                "cluster import",
+                                "Creates a cluster file from another tool's inventory or from members' own files")
+                        .group(GROUP)
+                        .details(ClusterHelp.IMPORT)
+                        .arguments(NEW_NAME, SOURCE)
+                        .flags(
+                                KIND,
+                                ANSIBLE_GROUP,
+                                HCLOUD,
+                                SELECTOR,
+                                ClusterFlags.LIKE,
+                                ClusterFlags.ETCD_VERSION,
+                                ClusterFlags.SSH_USER,
+                                ClusterChoice.FILE,
+                                ClusterFlags.FORCE,
+                                ClusterFlags.PRINT)
+                        .runs(this::importHosts),
+                CommandSpec.named("cluster export", "Exports a cluster's settings for kubeadm, Ansible, ssh or a shell")
+                        .group(GROUP)
+                        .details(ClusterHelp.EXPORT)
+                        .arguments(WHAT, ClusterChoice.NAME)
+                        .flags(ClusterChoice.FILE)
+                        .runs(this::export));
+    }
+
+    private void importHosts(Invocation line) throws IOException, InterruptedException {
+        String name = line.get(NEW_NAME);
+        newCluster.requireFree(line, name);
+        ClusterImport.Result imported = importing.read(line, newCluster);
+        imported.remarks().forEach(line::note);
+        newCluster.write(
+                line,
+                imported.spec(),
+                "The cluster " + name + ".\nIts members were imported from " + ClusterImport.origin(line) + ".");
+        if (!line.get(ClusterFlags.PRINT)) {
+            line.note("next: cluster lint " + name + ", then cluster plan " + name);
+        }
+    }
+
+    private void export(Invocation line) throws IOException {
+        ClusterSpec spec = choice.read(line).spec();
+        ClusterHome kept = new ClusterHome(home.cluster(spec.name()));
+        PkiStore store = PkiStore.at(kept.pki(), Clock.systemUTC());
+        String text = line.get(WHAT)
+                .write(spec, ClientSettings.of(spec, kept, store, wayIn).tls());
+        line.output().write(text.getBytes(StandardCharsets.UTF_8));
+        line.output().flush();
+    }
+}

@@ -1,0 +1,78 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.journal.ChangeOrder;
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.runner.MemberChanges;
+import dev.quorate.feature.Feature;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.feature.admin.cluster.lint.SystemResolver;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Commands for whole clusters: their files, and changes to them.
+ *
+ * @param status prints the status of the cluster that later lines will use
+ * @param versionChanges continues upgrades and downgrades
+ * @param rotations continues the rotation of a CA
+ */
+public record ClusterFeature(
+        SharedServices shared,
+        SnapshotTaker snapshots,
+        CommandSpec.Handler status,
+        ChangeOrder.Handler versionChanges,
+        ChangeOrder.Handler rotations)
+        implements Feature {
+
+    private static final Duration NAME_SERVER_PATIENCE = Duration.ofSeconds(3);
+
+    @Override
+    public List<CommandGroup> commands() {
+        ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
+        MemberChanges changes = shared.memberChanges(snapshots);
+        ClusterCommands clusters =
+                new ClusterCommands(choice, shared::operations, shared::passphrases, shared::clusterContexts, status);
+        return List.of(
+                new ClusterFileCommands(shared.home(), shared.sessions(), new SystemResolver(NAME_SERVER_PATIENCE)),
+                new ClusterExchangeCommands(
+                        shared.home(), shared.sessions(), shared.thisMachine(), shared.clusterContexts()::connection),
+                adoptCommands(),
+                clusters,
+                new RollingCommands(choice, shared::operations, kind -> switch (kind) {
+                    case UP -> clusters::apply;
+                    case RESTART -> clusters::resumeRestart;
+                    case UPGRADE, DOWNGRADE -> versionChanges;
+                    case ROTATE_CA -> rotations;
+                }),
+                new ResizeCommands(changes),
+                new MigrateCommands(changes));
+    }
+
+    private CommandGroup adoptCommands() {
+        return new AdoptCommands(
+                shared.home(),
+                shared.connections(),
+                cluster -> shared.clusterHosts().open(cluster),
+                this::saveConnection,
+                new ClusterChoice(shared.home(), shared.sessions())::connectionTo);
+    }
+
+    private void saveConnection(String name, UnaryOperator<EtcdSettings> change) {
+        EtcdSettings settings = shared.sessions().current().etcd();
+        shared.clusterContexts().use(name, change.apply(settings));
+    }
+
+    @Override
+    public Map<CompletionKind, Supplier<List<String>>> names() {
+        NamesInFiles names = new NamesInFiles(shared.home(), shared.sessions());
+        return Map.of(CompletionKind.CLUSTER, names::clusters, CompletionKind.HOST, names::members);
+    }
+}

@@ -1,0 +1,125 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.operation.RandomToken;
+import dev.quorate.feature.admin.cluster.lint.ClusterLint;
+import dev.quorate.feature.admin.cluster.lint.NameResolver;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.FindingsView;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Sessions;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** {@code cluster init}, {@code cluster list}, {@code cluster show}, {@code cluster lint}, {@code quorum table}. */
+public final class ClusterFileCommands implements CommandGroup {
+
+    private static final String GROUP = "Cluster";
+    private static final Flag<Boolean> OFFLINE = Flag.bool("no-resolve", "skips DNS lookups");
+    private static final Flag<Optional<String>> MEMBER =
+            Flag.optional("member", ValueTypes.TEXT.named("name"), "shows the configuration that this member will get");
+    private static final Flag<Integer> UP_TO = Flag.value("up-to", ValueTypes.INT32, 9, "largest cluster size to show");
+
+    private final ClusterChoice choice;
+    private final NewCluster newCluster;
+    private final NameResolver resolver;
+
+    public ClusterFileCommands(QuorateHome home, Sessions sessions, NameResolver resolver) {
+        this(home, sessions, resolver, RandomToken::next);
+    }
+
+    ClusterFileCommands(QuorateHome home, Sessions sessions, NameResolver resolver, Supplier<String> tokens) {
+        this.choice = new ClusterChoice(home, sessions);
+        this.newCluster = new NewCluster(choice.files(), tokens);
+        this.resolver = resolver;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                declare("cluster init", "Creates a cluster file that lists every setting")
+                        .details(ClusterHelp.INIT)
+                        .arguments(ClusterFlags.NEW_NAME)
+                        .flags(
+                                ClusterFlags.MEMBERS,
+                                ClusterFlags.LIKE,
+                                ClusterFlags.ETCD_VERSION,
+                                ClusterFlags.SSH_USER,
+                                ClusterChoice.FILE,
+                                ClusterFlags.FORCE,
+                                ClusterFlags.PRINT)
+                        .runs(this::init),
+                declare("cluster list", "Lists the clusters that have a file")
+                        .example("cluster list")
+                        .runs(this::list),
+                declare("cluster show", "Shows the members and settings in a cluster file")
+                        .details(ClusterHelp.SHOW)
+                        .arguments(ClusterChoice.NAME)
+                        .flags(ClusterChoice.FILE, MEMBER)
+                        .runs(this::show),
+                declare("cluster lint", "Checks a cluster file for errors and bad practice")
+                        .details(ClusterHelp.LINT)
+                        .arguments(ClusterChoice.NAME)
+                        .flags(ClusterChoice.FILE, OFFLINE)
+                        .runs(this::lint),
+                declare("quorum table", "Shows the quorum and failure tolerance of each cluster size")
+                        .example("quorum table")
+                        .alias("cluster quorum-table")
+                        .flags(UP_TO)
+                        .runs(line -> line.print(QuorumTable.upTo(line.get(UP_TO)))));
+    }
+
+    private static CommandSpec.Builder declare(String words, String summary) {
+        return CommandSpec.named(words, summary).group(GROUP);
+    }
+
+    private void init(Invocation line) throws IOException, InterruptedException {
+        InitRequest request = InitRequest.of(line, newCluster);
+        ClusterSpec spec = newCluster.design(line, request.name(), request.members());
+        ClusterDocument document = newCluster.write(line, spec, request.heading());
+        FindingsView report = new FindingsView(findings(document, NameResolver.OFF), "no problems found");
+        line.note("lint: " + report.summary());
+        if (!line.get(ClusterFlags.PRINT)) {
+            line.note("next: cluster lint " + spec.name() + ", then cluster plan " + spec.name());
+        }
+    }
+
+    private void list(Invocation line) {
+        line.print(ClusterList.of(choice.files()));
+    }
+
+    private void show(Invocation line) {
+        ClusterSpec spec = choice.read(line).spec();
+        if (line.get(MEMBER).isPresent()) {
+            line.print(new MemberFileView(
+                    spec, MemberFileView.member(spec, line.get(MEMBER).get())));
+        } else {
+            line.print(ClusterOverview.of(spec));
+        }
+    }
+
+    private void lint(Invocation line) throws InterruptedException {
+        FindingsView report = report(choice.read(line), line.get(OFFLINE) ? NameResolver.OFF : resolver);
+        line.print(report);
+        report.requireNoBlocker();
+    }
+
+    private FindingsView report(ClusterDocument document, NameResolver names) throws InterruptedException {
+        return new FindingsView(
+                document.file().toString(), findings(document, names), "no problems found in " + document.file());
+    }
+
+    private List<Finding> findings(ClusterDocument document, NameResolver names) throws InterruptedException {
+        ClusterLint lint = new ClusterLint(names, ClusterList.tokens(choice.files(), document.file()));
+        return lint.check(document);
+    }
+}

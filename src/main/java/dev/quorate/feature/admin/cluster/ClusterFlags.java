@@ -1,0 +1,50 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.change.operation.EtcdVersionFlag;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.spec.file.Example;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** The arguments and flags that commands on cluster files share. */
+final class ClusterFlags {
+
+    static final ValueType<Path> PATH = ValueType.of("file", Path::of).completing(CompletionKind.FILE);
+    private static final ValueType<Example> EXAMPLE = new ValueType<>(
+            "000|001|002|003|004",
+            Arrays.stream(Example.values()).map(Example::word).toList(),
+            CompletionKind.CHOICE,
+            ClusterFlags::example);
+
+    static final Argument<Optional<String>> NEW_NAME =
+            Argument.optional("name", ValueTypes.TEXT.named("name"), "name of the cluster");
+
+    static final Flag<List<String>> MEMBERS = Flag.repeated(
+            "member",
+            ValueTypes.TEXT.named("name=address[@host]"),
+            "a member; @HOST is what SSH connects to, if not its address");
+    static final Flag<Optional<Example>> LIKE =
+            Flag.optional("like", EXAMPLE, "starts from the settings of an example");
+    static final Flag<Optional<EtcdVersion>> ETCD_VERSION = EtcdVersionFlag.of("version of etcd to run");
+    static final Flag<Optional<String>> SSH_USER =
+            Flag.optional("ssh-user", ValueTypes.TEXT.named("user"), "user to log in to the hosts as");
+    static final Flag<Boolean> FORCE = Flag.bool("force", "replaces an existing file, which is kept as FILE.before");
+    static final Flag<Boolean> PRINT = Flag.bool("print", "writes the file to standard output instead");
+
+    private ClusterFlags() {}
+
+    private static Example example(String word) throws BadValueException {
+        return Arrays.stream(Example.values())
+                .filter(example -> example.word().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new BadValueException("must be one of 000, 001, 002, 003, 004"));
+    }
+}

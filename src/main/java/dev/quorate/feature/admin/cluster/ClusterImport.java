@@ -1,0 +1,178 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.environment.SmallFile;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.adoption.Adoption;
+import dev.quorate.change.adoption.MemberFiles;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.SshSpec;
+import dev.quorate.model.spec.file.FileText;
+import dev.quorate.model.spec.source.HcloudServers;
+import dev.quorate.model.spec.source.ImportFormats;
+import dev.quorate.model.spec.source.Imported;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads a cluster from another tool's inventory (a file, standard input or hcloud), or from the files of its members.
+ */
+final class ClusterImport {
+
+    private static final String STANDARD_INPUT = "-";
+    private static final int MOST_TOLD = 10;
+
+    private final Host local;
+
+    ClusterImport(Host local) {
+        this.local = local;
+    }
+
+    /**
+     * The imported cluster.
+     *
+     * @param remarks what was left out or is wrong, one sentence each
+     */
+    record Result(ClusterSpec spec, List<String> remarks) {}
+
+    /** @param newCluster adds the settings if the source contains only hosts */
+    Result read(Invocation line, NewCluster newCluster) throws IOException, InterruptedException {
+        if (asksHcloud(line)) {
+            return hosts(HcloudServers.parse(servers(line.get(ClusterExchangeCommands.SELECTOR))), line, newCluster);
+        }
+        String source = line.get(ClusterExchangeCommands.SOURCE)
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS,
+                        "no source given",
+                        "name a file or folder, - for standard input, or --hcloud"));
+        if (!source.equals(STANDARD_INPUT) && Files.isDirectory(Path.of(source))) {
+            return files(new MemberFiles(Path.of(source)), line, newCluster);
+        }
+        boolean piped = source.equals(STANDARD_INPUT);
+        String text = text(origin(line), piped ? line.input().readAllBytes() : bytes(Path.of(source)));
+        Optional<ImportFormats.Kind> kind = line.get(ClusterExchangeCommands.KIND);
+        if (kind.isEmpty() && MemberFiles.isOne(text)) {
+            MemberFiles files = piped
+                    ? new MemberFiles(Path.of("standard input"), Optional.of(text))
+                    : new MemberFiles(Path.of(source));
+            return files(files, line, newCluster);
+        }
+        return hosts(
+                ImportFormats.read(source, text, kind, line.get(ClusterExchangeCommands.ANSIBLE_GROUP)),
+                line,
+                newCluster);
+    }
+
+    private static Result hosts(Imported imported, Invocation line, NewCluster newCluster) {
+        String name = line.get(ClusterExchangeCommands.NEW_NAME);
+        return new Result(
+                CommonSsh.lifted(newCluster.design(line, name, required(origin(line), imported))),
+                first(imported.mistakes()));
+    }
+
+    /** Members' own files contain all settings, except where etcd comes from and which user logs in by SSH. */
+    private static Result files(MemberFiles source, Invocation line, NewCluster newCluster) {
+        if (line.get(ClusterFlags.LIKE).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    source.source() + " has files of members, which say themselves how they are configured",
+                    "leave --like out");
+        }
+        SshSpec ssh =
+                line.get(ClusterFlags.SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
+        String name = line.get(ClusterExchangeCommands.NEW_NAME);
+        Adoption adoption = source.adopt(name, line.get(ClusterFlags.ETCD_VERSION), ssh);
+        return new Result(newCluster.distinct(adoption.spec()), adoption.remarks());
+    }
+
+    private static boolean asksHcloud(Values line) {
+        return line.get(ClusterExchangeCommands.HCLOUD)
+                || line.get(ClusterExchangeCommands.SELECTOR).isPresent();
+    }
+
+    /** The source of the members, for the heading of the file. */
+    static String origin(Values line) {
+        if (asksHcloud(line)) {
+            return "hcloud"
+                    + line.get(ClusterExchangeCommands.SELECTOR)
+                            .map(labels -> ", labels " + labels)
+                            .orElse("");
+        }
+        String source = line.get(ClusterExchangeCommands.SOURCE).orElse(STANDARD_INPUT);
+        return source.equals(STANDARD_INPUT) ? "standard input" : source;
+    }
+
+    private String servers(Optional<String> selector) throws InterruptedException {
+        List<Object> words = new ArrayList<>(List.of("server", "list", "-o", "json"));
+        selector.ifPresent(labels -> words.addAll(List.of("--selector", labels)));
+        CommandResult result = local.run(ShellCommand.reads("hcloud", words.toArray()));
+        return result.orThrow().text();
+    }
+
+    /** Refuses binary data, which could otherwise pass for a table or settings. */
+    private static String text(String source, byte[] bytes) {
+        for (byte each : bytes) {
+            if (each == 0) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        source + " is not text",
+                        "name an inventory, a table or files of members");
+            }
+        }
+        return FileText.of(bytes);
+    }
+
+    private static byte[] bytes(Path file) {
+        try {
+            return SmallFile.read(file);
+        } catch (NoSuchFileException e) {
+            throw new OperatorException(
+                    OperatorException.of(
+                                    ExitCode.IO,
+                                    "there is no " + file,
+                                    "name a file or folder, or - for standard input")
+                            .failure(),
+                    e);
+        } catch (IOException e) {
+            throw OperatorException.of(
+                    ExitCode.IO, "cannot read " + file + ": " + e.getMessage(), "name a file, or - for standard input");
+        }
+    }
+
+    /** Only the first mistakes, if there are many. */
+    private static List<String> first(List<String> mistakes) {
+        if (mistakes.size() <= MOST_TOLD) {
+            return mistakes;
+        }
+        List<String> first = new ArrayList<>(mistakes.subList(0, MOST_TOLD));
+        first.add("and " + (mistakes.size() - MOST_TOLD) + " more that were left out");
+        return first;
+    }
+
+    /** The imported members; fails if there are none. */
+    private static List<NodeSpec> required(String source, Imported imported) {
+        if (imported.members().isEmpty()) {
+            String first = imported.mistakes().stream()
+                    .findFirst()
+                    .map(mistake -> ": " + mistake)
+                    .orElse("");
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "no members were found in " + source + first,
+                    "give files of members (units, variables, options), servers of hcloud, an Ansible inventory or a"
+                            + " table of \"NAME ADDRESS [HOST]\"; --as says which it is, --group which hosts");
+        }
+        return imported.members();
+    }
+}

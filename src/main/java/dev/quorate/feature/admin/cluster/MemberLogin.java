@@ -1,0 +1,66 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Copies the certificate and key of a member to this machine, for an operator who has SSH but no client certificate. */
+record MemberLogin(ClusterSpec spec, Path directory) {
+
+    /**
+     * Copies them from the first host that has them, and returns the copies.
+     *
+     * @param preferred SSH hosts to try first
+     * @throws OperatorException if no host has them
+     */
+    EtcdSettings.Tls copy(ClusterHosts hosts, List<String> preferred) throws IOException, InterruptedException {
+        List<String> failures = new ArrayList<>();
+        try (ClusterHosts.Hosts open = hosts.open(spec)) {
+            for (NodeSpec member : spec.members().stream()
+                    .sorted(Comparator.comparing(each -> !preferred.contains(each.sshHost())))
+                    .toList()) {
+                try {
+                    return copy(open.of(member), member);
+                } catch (OperatorException e) {
+                    if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                        throw e;
+                    }
+                    failures.add(e.failure().what());
+                }
+            }
+        }
+        throw OperatorException.of(
+                ExitCode.ERROR,
+                "cannot copy the certificate of a member: " + String.join("; ", failures),
+                "give --cacert, --cert and --key of a client instead");
+    }
+
+    private EtcdSettings.Tls copy(Host host, NodeSpec member) throws IOException, InterruptedException {
+        ClusterCertificates files = new ClusterCertificates(spec);
+        ClusterCertificates.Pair own = files.forLogin(member).orElseThrow();
+        return new EtcdSettings.Tls(
+                copy(host, files.authority(), "member-ca.crt"),
+                copy(host, own.certificate(), "member.crt"),
+                copy(host, own.key(), "member.key"),
+                false);
+    }
+
+    private Optional<Path> copy(Host host, Path file, String name) throws IOException, InterruptedException {
+        Path copy = directory.resolve(name);
+        AtomicFile.write(copy, new String(host.files().read(file), StandardCharsets.UTF_8));
+        return Optional.of(copy);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.runner.MemberChanges;
+import dev.quorate.change.runner.RollingChange;
+import dev.quorate.change.stages.ReplaceMember;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code cluster migrate}: moves members to other hosts. */
+final class MigrateCommands implements CommandGroup {
+
+    private static final Argument<List<String>> MEMBERS = Argument.rest(
+            "members",
+            ValueTypes.TEXT.named("name=address").completing(CompletionKind.HOST),
+            "members, each with the address of its new host; then the cluster (default: the one in use)");
+
+    private final MemberChanges changes;
+
+    MigrateCommands(MemberChanges changes) {
+        this.changes = changes;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("cluster migrate", "Moves members to new hosts, one after another")
+                .group("Cluster")
+                .longRunning()
+                .effect(Effect.DESTROYS)
+                .changes(line -> changes.choice().target(line.get(ClusterChoice.FILE), name(line)))
+                .details("""
+                    Moves one member after the other, like 'member replace NAME --host ADDRESS': it leaves its old host and joins again \
+                    on the new one, where it copies the others' data. The next member follows when all are healthy. The cluster file is \
+                    updated. If it is interrupted, run it again: members that have moved are skipped.
+
+                      cluster migrate etcd1=10.0.1.1 etcd2=10.0.1.2 etcd3=10.0.1.3
+                      cluster migrate etcd1=10.0.1.1 prod\
+                    """)
+                .arguments(MEMBERS)
+                .flags(ClusterChoice.FILE, MemberChanges.PARK, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE)
+                .runs(this::migrate));
+    }
+
+    /** The last word, if it is not a member with an address. */
+    private static Optional<String> name(Values line) {
+        List<String> words = line.get(MEMBERS);
+        return words.isEmpty() || words.getLast().indexOf('=') >= 0 ? Optional.empty() : Optional.of(words.getLast());
+    }
+
+    private static MemberMigration migration(Values line) {
+        List<String> words = line.get(MEMBERS);
+        List<String> members = words.subList(0, words.size() - (name(line).isPresent() ? 1 : 0));
+        if (members.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "no member to move", "for example: cluster migrate etcd1=10.0.1.1");
+        }
+        return MemberMigration.of(members.stream().map(NodeSpec::parse).toList());
+    }
+
+    private void migrate(Invocation line) throws Exception {
+        MemberMigration migration = migration(line);
+        PlanOptions options = changes.options(line);
+        List<String> open = migration.open(changes.choice().cluster(line, name(line)));
+        if (open.isEmpty()) {
+            line.note("these members are already on their new hosts");
+        }
+        for (String member : open) {
+            move(line, migration, member, options);
+        }
+        if (line.dryRun() && open.size() > 1) {
+            line.note("approve the first hash: each later plan gets another when the one before it has run");
+        }
+    }
+
+    private void move(Invocation line, MemberMigration migration, String member, PlanOptions options) throws Exception {
+        KnownCluster before = changes.choice().cluster(line, name(line));
+        RollingChange.requireNone(changes.operations().get(), before);
+        KnownCluster moved = migration.to(before, member);
+        NodeSpec wanted = moved.member(member);
+        line.note("%s moves to %s".formatted(member, wanted.address()));
+        ReplaceMember replacement =
+                new ReplaceMember("cluster migrate", before.member(member), wanted, options, changes.snapshots());
+        changes.operations().get().run(line, moved, replacement);
+        changes.updateConnection(line, moved);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.adapter.etcd.Advisories;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.adoption.Adoption;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.EtcdSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.ClusterFiles;
+import dev.quorate.model.spec.file.Example;
+import dev.quorate.model.spec.file.SpecWriter;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Writes the file of a new cluster, from members that were found elsewhere and the settings on the line. */
+final class NewCluster {
+
+    private final ClusterFiles files;
+    private final Supplier<String> tokens;
+
+    NewCluster(ClusterFiles files, Supplier<String> tokens) {
+        this.files = files;
+        this.tokens = tokens;
+    }
+
+    /**
+     * A cluster of {@code members} with the settings that the line starts from. If {@code members} is empty, the
+     * example's members are used.
+     */
+    ClusterSpec design(Invocation line, String name, List<NodeSpec> members) {
+        Optional<Example> like = line.get(ClusterFlags.LIKE);
+        ClusterSpec base = like.map(Example::spec).orElseGet(() -> ClusterSpec.of(name, members));
+        ClusterSpec named = base.named(name).withToken(tokens.get());
+        ClusterSpec spec = members.isEmpty() ? named : named.withMembers(members);
+        ClusterSpec versioned = spec.withEtcd(
+                spec.etcd().withVersion(line.get(ClusterFlags.ETCD_VERSION).orElseGet(() -> best(spec))));
+        return line.get(ClusterFlags.SSH_USER)
+                .map(user -> versioned.withSsh(versioned.ssh().withUser(user)))
+                .orElse(versioned);
+    }
+
+    /** The recommended release, unless etcd comes from another source, which decides the version. */
+    private static EtcdVersion best(ClusterSpec spec) {
+        return spec.etcd().source() instanceof EtcdSpec.Source.Release
+                ? Advisories.known().recommended().getFirst()
+                : spec.etcd().version();
+    }
+
+    /** Gives the cluster a new token if it has etcd's default one. */
+    ClusterSpec distinct(ClusterSpec spec) {
+        return spec.token().equals(Adoption.USUAL_TOKEN) ? spec.withToken(tokens.get()) : spec;
+    }
+
+    /** The file that the line writes for the cluster {@code name}. */
+    Path target(Invocation line, String name) {
+        return line.get(ClusterChoice.FILE).orElseGet(() -> files.of(name)).toAbsolutePath();
+    }
+
+    /** Fails if the file already exists and may not be replaced. Called before the operator is asked anything. */
+    void requireFree(Invocation line, String name) {
+        Path file = target(line, name);
+        if (Files.exists(file) && !line.get(ClusterFlags.FORCE) && !line.get(ClusterFlags.PRINT)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    file + " is there already",
+                    "edit it, choose another name, or replace it with --force");
+        }
+    }
+
+    /** Writes {@code spec} to the target of the line, with {@code heading} at the top. */
+    ClusterDocument write(Invocation line, ClusterSpec spec, String heading) throws IOException {
+        Path file = target(line, spec.name());
+        String text = SpecWriter.write(spec, heading);
+        ClusterDocument document = ClusterDocument.parse(file, text);
+        if (line.get(ClusterFlags.PRINT)) {
+            line.output().write(text.getBytes(StandardCharsets.UTF_8));
+            line.output().flush();
+            return document;
+        }
+        if (line.dryRun()) {
+            line.note("would write " + file);
+            return document;
+        }
+        ClusterFile.write(file, text, line.get(ClusterFlags.FORCE));
+        line.note("wrote " + file);
+        return document;
+    }
+}

@@ -1,0 +1,95 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.change.journal.ChangeRecords;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.RestartCause;
+import dev.quorate.change.node.RestartOrder;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Records on the hosts which processes a restart is to replace, unless an interrupted restart has already done so. */
+final class RecordRestart implements Step {
+    /** After this time, the same command starts a new restart instead of continuing the old one. */
+    private static final Duration VALID = Duration.ofHours(1);
+
+    private final OperationContext cluster;
+    private final List<Node> nodes;
+    private final boolean resumed;
+    private volatile Map<String, Long> recorded = Map.of();
+
+    /** @param resumed whether to continue an interrupted restart however old it is */
+    RecordRestart(OperationContext cluster, List<Node> nodes, boolean resumed) {
+        this.cluster = cluster;
+        this.nodes = List.copyOf(nodes);
+        this.resumed = resumed;
+    }
+
+    @Override
+    public String title() {
+        return "record restart";
+    }
+
+    @Override
+    public String target() {
+        return cluster.spec().name();
+    }
+
+    /** The reason to restart {@code node}, for a step after this one. */
+    RestartCause order(Node node) {
+        return () -> new RestartOrder(node, Optional.ofNullable(recorded.get(node.name()))).look();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        for (Node node : nodes) {
+            Optional<RestartRecord> found = node.host()
+                    .files()
+                    .present(ChangeRecords.restart(node))
+                    .flatMap(file -> RestartRecord.parse(new String(file.content(), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList()))
+                    .filter(this::continues);
+            if (found.isPresent()) {
+                recorded = found.get().processes();
+                return StepState.done("continues the restart of " + found.get().ordered());
+            }
+        }
+        return StepState.needed("to go on where it is interrupted");
+    }
+
+    private boolean continues(RestartRecord record) {
+        return record.processes().keySet().equals(nodes.stream().map(Node::name).collect(Collectors.toSet()))
+                && (resumed
+                        || record.ordered()
+                                .isAfter(cluster.tools().clock().instant().minus(VALID)));
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        Map<String, Long> processes = new LinkedHashMap<>();
+        for (Node node : nodes) {
+            processes.put(
+                    node.name(),
+                    node.host()
+                            .services()
+                            .status(node.service())
+                            .process()
+                            .map(ServiceStatus.Running::pid)
+                            .orElse(0L));
+        }
+        String text = new RestartRecord(cluster.tools().clock().instant(), processes).text();
+        for (Node node : nodes) {
+            new KeepRecord(node.host(), title(), ChangeRecords.restart(node), Optional.of(text)).apply();
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.runner.MemberChanges;
+import dev.quorate.change.runner.RollingChange;
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code cluster grow} and {@code cluster shrink}: change hosts, membership and cluster file together. */
+final class ResizeCommands implements CommandGroup {
+
+    private static final Argument<String> NEW_MEMBER =
+            Argument.required("member", ValueTypes.TEXT.named("name=address"), "name and address of the new member");
+
+    private final MemberChanges changes;
+
+    ResizeCommands(MemberChanges changes) {
+        this.changes = changes;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                changes.command("cluster grow", "Adds a member on a new host", Effect.DISRUPTS)
+                        .details("""
+                            Writes the member into the cluster file and runs 'cluster up': the new member joins as a learner and \
+                            gets its vote when it has caught up. The others are not restarted.
+
+                              cluster grow etcd4=10.0.0.4\
+                            """)
+                        .arguments(NEW_MEMBER, ClusterChoice.NAME)
+                        .flags(MemberChanges.PARK, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                        .runs(this::grow),
+                changes.command(
+                                "cluster shrink",
+                                "Removes a member, its host and its entry in the cluster file",
+                                Effect.DESTROYS)
+                        .details("""
+                            Refused if the members that stay would have no quorum. A snapshot is saved first. If the host does not answer, only the \
+                            membership and the cluster file change.
+
+                              cluster shrink etcd5\
+                            """)
+                        .arguments(MemberChanges.MEMBER, ClusterChoice.NAME)
+                        .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                        .runs(this::shrink));
+    }
+
+    private void grow(Invocation line) throws Exception {
+        NodeSpec member = NodeSpec.parse(line.get(NEW_MEMBER));
+        KnownCluster cluster = changes.choice().cluster(line);
+        KnownCluster larger = cluster.spec().member(member.name()).equals(Optional.of(member))
+                ? cluster
+                : cluster.with(text -> text.withMember(member));
+        RollingChange.requireNone(changes.operations().get(), cluster);
+        changes.operations().get().run(line, larger, new ClusterUp(changes.options(line)));
+        changes.updateConnection(line, larger);
+    }
+
+    private void shrink(Invocation line) throws Exception {
+        KnownCluster cluster = changes.choice().cluster(line);
+        NodeSpec member = cluster.member(line.get(MemberChanges.MEMBER));
+        PlanOptions options =
+                new PlanOptions(false, false, changes.passphrases().get().once(line));
+        changes.operations().get().run(line, cluster, new ShrinkCluster(member, options, changes.snapshots()));
+        changes.updateConnection(line, changes.choice().cluster(line));
+    }
+}

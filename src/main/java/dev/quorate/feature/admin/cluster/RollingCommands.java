@@ -1,0 +1,130 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.journal.ChangeOrder;
+import dev.quorate.change.journal.ChangeRecord;
+import dev.quorate.change.journal.ChangeRecords;
+import dev.quorate.change.journal.RollingFlags;
+import dev.quorate.change.runner.MemberChanges;
+import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * {@code cluster pause}, {@code resume} and {@code abort}.
+ *
+ * @param handlers returns what continues a change of each kind
+ */
+record RollingCommands(
+        ClusterChoice choice,
+        Supplier<OperationRunner> operations,
+        Function<ChangeOrder.Kind, ChangeOrder.Handler> handlers)
+        implements CommandGroup {
+    private static final String PAUSE = """
+            For cluster restart, up, upgrade, downgrade and pki rotate-ca, whichever console or machine runs them. That console \
+            finishes the member it is working on, and then stops with status 1. Other rolling changes are refused until this one \
+            is resumed or aborted.
+
+              cluster pause prod\
+            """;
+    private static final String RESUME = """
+            Reads from the hosts which change was paused or interrupted, shows what is left of it, and asks. Works on any machine \
+            that has the cluster's folder (~/.quorate/clusters/NAME); for pki rotate-ca, that copy must have the new CA. If the \
+            console that started the change still runs, it stops before the next member.
+
+              cluster resume prod
+              cluster resume prod --dry-run\
+            """;
+    private static final String ABORT = """
+            The console that runs the change finishes the member it is working on, and then stops. Nothing is undone; \
+            'cluster downgrade' takes the members of an unfinished upgrade back.
+
+              cluster abort prod\
+            """;
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                ClusterCommands.command(
+                                choice, "pause", "Pauses a rolling change before the next member", Effect.WRITES)
+                        .details(PAUSE)
+                        .runs(this::pause),
+                ClusterCommands.command(
+                                choice,
+                                "resume",
+                                "Continues a rolling change that was paused or interrupted",
+                                Effect.DISRUPTS)
+                        .details(RESUME)
+                        .flags(
+                                MemberChanges.PARK,
+                                RollingFlags.OUTAGE,
+                                PassphraseFlags.FILE,
+                                PassphraseFlags.ENVIRONMENT)
+                        .flags(PlanHash.APPROVE)
+                        .runs(this::resume),
+                ClusterCommands.command(choice, "abort", "Ends a rolling change before the next member", Effect.WRITES)
+                        .details(ABORT)
+                        .runs(this::abort));
+    }
+
+    private void pause(Invocation line) throws InterruptedException {
+        KnownCluster cluster = choice.cluster(line);
+        ChangeOrder order = set(line, cluster, ChangeRecord.State.PAUSED);
+        line.note("%s %s before the next member".formatted(order.title(), line.dryRun() ? "would pause" : "pauses"));
+        line.note("to continue: cluster resume " + cluster.spec().name());
+    }
+
+    private void abort(Invocation line) throws InterruptedException {
+        ChangeOrder order = set(line, choice.cluster(line), ChangeRecord.State.ABORTED);
+        line.note("%s %s before the next member".formatted(order.title(), line.dryRun() ? "would end" : "ends"));
+        line.note(
+                switch (order.kind()) {
+                    case RESTART -> "the next 'cluster restart' restarts all members again";
+                    case UP -> "to go back, undo the changes in the cluster file and run 'cluster up'";
+                    case UPGRADE -> "status shows the versions; to go back: cluster downgrade VERSION";
+                    case DOWNGRADE ->
+                        "status shows the versions; to go back: downgrade cancel, then cluster upgrade VERSION";
+                    case ROTATE_CA -> "members may trust both CAs until 'pki rotate-ca' is run to its end";
+                });
+    }
+
+    private ChangeOrder set(Invocation line, KnownCluster cluster, ChangeRecord.State state)
+            throws InterruptedException {
+        return operations.get().withRecords(cluster, records -> {
+            ChangeRecord change = open(records, cluster);
+            if (!line.dryRun()) {
+                records.set(change, state);
+            }
+            return change.order();
+        });
+    }
+
+    private void resume(Invocation line) throws Exception {
+        KnownCluster cluster = choice.cluster(line);
+        ChangeRecord change = operations.get().withRecords(cluster, records -> open(records, cluster));
+        line.note("%s was %s by %s"
+                .formatted(
+                        change.order().title(),
+                        change.state() == ChangeRecord.State.PAUSED ? "paused" : "started",
+                        change.console()));
+        handlers.apply(change.order().kind()).run(line, cluster, change.order());
+    }
+
+    private static ChangeRecord open(ChangeRecords records, KnownCluster cluster) throws InterruptedException {
+        return records.open()
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.ERROR,
+                        "no rolling change of " + cluster.spec().name() + " is in progress",
+                        "other commands are stopped with Ctrl-C, and continue when you run them again"));
+    }
+}

@@ -1,0 +1,92 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.stages.ClusterStages;
+import dev.quorate.change.stages.LeaveStages;
+import dev.quorate.change.stages.ObsoleteRules;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.pki.IssueMode;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.FirewallSpec;
+import dev.quorate.model.spec.MemberSettings.State;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterText;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** Removes a member from its cluster, from its host and from the cluster file, even if its host is lost for good. */
+record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapshots) implements ClusterOperation {
+
+    @Override
+    public String name() {
+        return "cluster shrink";
+    }
+
+    /** The member's own host may be lost. The others are changed only if something on them has its address. */
+    @Override
+    public List<NodeSpec> hosts(ClusterSpec cluster) {
+        boolean named = cluster.firewall().kind() != FirewallSpec.Kind.NONE
+                || cluster.profile().isPresent()
+                || sharesNames(cluster);
+        return cluster.members().stream()
+                .filter(other -> named && !other.equals(member))
+                .toList();
+    }
+
+    private static boolean sharesNames(ClusterSpec cluster) {
+        return !Set.of(IssueMode.PER_MEMBER, IssueMode.COMBINED)
+                .contains(cluster.certificates().mode());
+    }
+
+    @Override
+    public boolean needs(NodeSpec other, KnownCluster cluster) {
+        return false;
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        List<NodeLayout> others = cluster.currentBut(member.name());
+        LeaveStages leaving = new LeaveStages(cluster, cluster.layout(member, State.NEW), others, snapshots);
+        UnaryOperator<ClusterText> without = text -> text.withoutMember(member.name());
+        OperationContext smaller = cluster.with(without);
+        OperationContext staying = smaller.only(smaller.current());
+        ClusterStages stages = new ClusterStages(staying, options);
+        boolean reissues = sharesNames(cluster.spec())
+                && !staying.keepsCertificates()
+                && cluster.pki().hasAuthority()
+                && cluster.pki().signsHere();
+        return Stage.sequence(
+                List.of(staying.checkAuthority().onlyIf(reissues)),
+                leaving.leavingTheHost(),
+                reissues
+                        ? List.of(
+                                stages.issueCertificates(),
+                                stages.distributeCertificates(),
+                                stages.recordInstallations())
+                        : List.of(),
+                List.of(
+                        ObsoleteRules.afterLeaving(member, staying),
+                        stages.writeProfiles(),
+                        cluster.updateFile(without)));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Loss(member.name() + " leaves the cluster for good; its data is moved aside", member.name());
+    }
+
+    @Override
+    public void begin(KnownCluster cluster) {
+        if (sharesNames(cluster.spec()) && cluster.spec().members().size() > 1) {
+            cluster.with(text -> text.withoutMember(member.name())).unlockAuthority(options.passphrases());
+        }
+    }
+}

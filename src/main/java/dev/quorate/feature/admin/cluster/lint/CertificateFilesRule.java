@@ -1,0 +1,65 @@
+package dev.quorate.feature.admin.cluster.lint;
+
+import dev.quorate.adapter.x509.CertificateRequest;
+import dev.quorate.kernel.finding.Check;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.model.spec.CertificateFile;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/** No two certificates may use the same file. */
+final class CertificateFilesRule implements Check<ClusterSpec> {
+
+    @Override
+    public void check(ClusterSpec spec, Findings findings) {
+        ClusterCertificates certificates = new ClusterCertificates(spec);
+        Map<String, String> stored = new HashMap<>();
+        for (CertificateRequest request : certificates.plan().requests()) {
+            BiConsumer<String, String> take = (file, key) -> take(
+                    stored,
+                    file,
+                    request.name(),
+                    clash -> findings.blocker(
+                            "certificates." + request.profile().word() + "." + key,
+                            "the certificates " + clash + " and " + request.name() + " would be the same file, " + file,
+                            "put {member} or {name} into it"));
+            take.accept(request.files().certificate(), "file");
+            take.accept(request.files().key(), "key-file");
+        }
+        for (NodeSpec member : spec.members()) {
+            onHost(certificates, member, findings);
+        }
+    }
+
+    private static void onHost(ClusterCertificates certificates, NodeSpec member, Findings findings) {
+        Map<String, String> targets = new HashMap<>();
+        targets.put(certificates.authority().toString(), "the authority's certificate");
+        for (CertificateFile file : certificates.filesFor(member)) {
+            take(
+                    targets,
+                    file.target().toString(),
+                    file.stored(),
+                    clash -> findings.blocker(
+                            "certificates",
+                            clash + " and " + file.stored() + " would be the same file on the host, " + file.target(),
+                            "give them different node-file and node-key-file"));
+        }
+    }
+
+    /** Reports two certificates that use the same file. */
+    @FunctionalInterface
+    private interface Clash {
+        void with(String other);
+    }
+
+    private static void take(Map<String, String> taken, String file, String by, Clash clash) {
+        String before = taken.putIfAbsent(file, by);
+        if (before != null) {
+            clash.with(before);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.quorate.feature.admin.cluster.lint;
+
+import dev.quorate.kernel.finding.Check;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ClusterSpec;
+import java.math.BigInteger;
+import java.util.Map;
+
+/** Finds options of etcd that are dangerous or cannot work. */
+final class Options implements Check<ClusterSpec> {
+
+    private static final String PATH = "configuration.options.";
+    private static final long MOST_QUOTA = 8L << 30;
+    private static final int USUAL_HEARTBEAT = 100;
+    private static final int USUAL_ELECTION = 1000;
+    private static final int LONGEST_ELECTION = 50_000;
+
+    @Override
+    public void check(ClusterSpec spec, Findings findings) {
+        Map<Setting, String> options = spec.configuration().options();
+        options.forEach((setting, value) -> option(setting, value, findings));
+        timing(options, findings);
+    }
+
+    private static void option(Setting setting, String value, Findings findings) {
+        String path = PATH + setting.flag();
+        String written = setting.flag() + ": " + value;
+        switch (written) {
+            case "force-new-cluster: true" ->
+                findings.blocker(
+                        path,
+                        "force-new-cluster makes each member a cluster of its own",
+                        "remove it: it is only for disaster recovery");
+            case "client-cert-auth: false" ->
+                findings.blocker(
+                        path, "everyone who reaches the client port could read and write all keys", "leave it out");
+            case "peer-client-cert-auth: false" ->
+                findings.blocker(
+                        path, "everyone who reaches the peer port could take part in the cluster", "leave it out");
+            case "strict-reconfig-check: false" ->
+                findings.warning(path, "membership changes that lose the quorum would not be refused", "leave it out");
+            case "enable-v2: true" ->
+                findings.warning(
+                        path, "the v2 API is enabled; keys written with it are not visible in v3", "leave it out");
+            case "enable-pprof: true" ->
+                findings.warning(path, "profiling data is open to every client", "enable it only while you need it");
+            case "log-level: debug" -> findings.note(path, "debug logs grow large", "use info, the default");
+            default -> quota(setting, value, findings);
+        }
+    }
+
+    private static void quota(Setting setting, String value, Findings findings) {
+        if (setting == Setting.QUOTA_BACKEND_BYTES && Long.parseLong(value) > MOST_QUOTA) {
+            findings.warning(
+                    PATH + setting.flag(),
+                    "a database of more than 8 GiB is slow to send, to defragment and to restore",
+                    "use at most 8589934592");
+        }
+    }
+
+    /** Follows the rules of etcd's {@code embed.Config.Validate}. */
+    private static void timing(Map<Setting, String> options, Findings findings) {
+        long heartbeat = number(options, Setting.HEARTBEAT_INTERVAL, USUAL_HEARTBEAT);
+        long election = number(options, Setting.ELECTION_TIMEOUT, USUAL_ELECTION);
+        if (election < 5 * heartbeat) {
+            findings.blocker(
+                    PATH + Setting.ELECTION_TIMEOUT.flag(),
+                    "election-timeout " + election + " is less than five times the heartbeat of " + heartbeat
+                            + ": etcd refuses to start",
+                    "use ten times the heartbeat");
+        }
+        if (election > LONGEST_ELECTION) {
+            findings.blocker(
+                    PATH + Setting.ELECTION_TIMEOUT.flag(),
+                    "election-timeout " + election + " is above 50000: etcd refuses to start",
+                    "use less; 1000 is usual");
+        }
+    }
+
+    private static long number(Map<Setting, String> options, Setting setting, long byDefault) {
+        String value = options.get(setting);
+        return value == null
+                ? byDefault
+                : new BigInteger(value)
+                        .min(BigInteger.valueOf(Long.MAX_VALUE / 5))
+                        .longValueExact();
+    }
+}

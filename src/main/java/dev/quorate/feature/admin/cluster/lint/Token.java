@@ -1,0 +1,46 @@
+package dev.quorate.feature.admin.cluster.lint;
+
+import dev.quorate.kernel.finding.Check;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.model.spec.ClusterSpec;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The token must be unique, so that members cannot join the wrong cluster. */
+final class Token implements Check<ClusterSpec> {
+
+    private static final Pattern COMMON = Pattern.compile("(?i)etcd|etcd-?cluster(-?\\d+)?|default|token|my-?token");
+    private static final Pattern SECRET = Pattern.compile("(?i).*(secret|passw).*");
+
+    private final Map<String, String> others;
+
+    Token(Map<String, String> others) {
+        this.others = Map.copyOf(others);
+    }
+
+    @Override
+    public void check(ClusterSpec spec, Findings findings) {
+        String token = spec.token();
+        if (COMMON.matcher(token).matches()) {
+            findings.warning(
+                    "token",
+                    "the token " + token
+                            + " is common: members of different clusters could mistake each other for peers",
+                    "use a random word, as cluster init does");
+        }
+        if (SECRET.matcher(token).matches()) {
+            findings.note(
+                    "token",
+                    "the token looks like a secret, but is stored in plain text in each member's configuration",
+                    "do not use a secret; certificates protect the cluster");
+        }
+        others.forEach((name, other) -> {
+            if (other.equals(token) && !name.equals(spec.name())) {
+                findings.warning(
+                        "token",
+                        "cluster " + name + " has the same token",
+                        "give each cluster its own, so that members cannot join the wrong one");
+            }
+        });
+    }
+}

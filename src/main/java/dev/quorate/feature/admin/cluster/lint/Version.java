@@ -1,0 +1,55 @@
+package dev.quorate.feature.admin.cluster.lint;
+
+import dev.quorate.adapter.etcd.Advisories;
+import dev.quorate.adapter.etcd.Advisory;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.kernel.finding.Check;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.model.spec.ClusterSpec;
+import java.util.List;
+
+/** Checks the version of etcd: its known problems, and whether it supports what quorate needs. */
+final class Version implements Check<ClusterSpec> {
+
+    private static final String PATH = "etcd.version";
+    private static final EtcdVersion BEYOND_KNOWN = new EtcdVersion(3, 8, 0);
+    private static final EtcdVersion LEARNERS = new EtcdVersion(3, 4, 0);
+    private static final EtcdVersion ETCDUTL = new EtcdVersion(3, 5, 0);
+
+    @Override
+    public void check(ClusterSpec spec, Findings findings) {
+        EtcdVersion version = spec.etcd().version();
+        if (!version.atLeast(LEARNERS)) {
+            findings.warning(
+                    PATH,
+                    "etcd " + version + " has no learners, and before 3.2 no way to move the lead: members cannot be"
+                            + " replaced or restarted safely",
+                    "choose " + Advisories.known().recommended().getFirst());
+        }
+        if (version.atLeast(BEYOND_KNOWN)) {
+            findings.warning(PATH, "quorate does not know etcd " + version, "check that this version exists");
+        }
+        Advisories.known().concerning(List.of(version)).forEach(advisory -> known(version, advisory, findings));
+        programs(spec, findings);
+    }
+
+    private static void known(EtcdVersion version, Advisory advisory, Findings findings) {
+        String message = "etcd " + version + ", " + advisory.severity() + ": " + advisory.what() + " ("
+                + advisory.source() + ")";
+        String remedy = "fixed in " + advisory.fixed();
+        switch (advisory.severity()) {
+            case NEVER_RUN, CRITICAL, HIGH, SECURITY -> findings.warning(PATH, message, remedy);
+            case UPGRADE, MEDIUM, LOW -> findings.note(PATH, message, remedy);
+        }
+    }
+
+    private static void programs(ClusterSpec spec, Findings findings) {
+        boolean before = !spec.etcd().version().atLeast(ETCDUTL);
+        if (before && spec.etcd().programs().contains("etcdutl")) {
+            findings.blocker(
+                    "etcd.programs",
+                    "etcd " + spec.etcd().version() + " comes without etcdutl",
+                    "leave it out of the programs");
+        }
+    }
+}

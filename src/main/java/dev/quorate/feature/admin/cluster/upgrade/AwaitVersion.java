@@ -1,0 +1,70 @@
+package dev.quorate.feature.admin.cluster.upgrade;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+import java.util.Optional;
+
+/** Waits until the members have agreed on the new cluster version, and all of them store their data in its format. */
+record AwaitVersion(RunningCluster cluster, EtcdVersion version) implements Step {
+
+    @Override
+    public String title() {
+        return "wait for version";
+    }
+
+    @Override
+    public String target() {
+        return cluster.name();
+    }
+
+    @Override
+    public boolean changes() {
+        return false;
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            RunningVersions running = RunningVersions.look(client);
+            return running.allRun(version)
+                    ? complaint(running).map(StepState::needed).orElseGet(StepState::done)
+                    : StepState.unknownUntil("restart with other version");
+        }
+    }
+
+    private Optional<String> complaint(RunningVersions running) {
+        String minor = version.minorVersion();
+        if (!running.cluster().equals(minor)) {
+            return Optional.of("the version of the cluster is " + running.cluster());
+        }
+        if (running.downgradingTo().isPresent()) {
+            return Optional.of("the downgrade has not ended");
+        }
+        List<String> others = running.storedOtherwise(minor);
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the data of %s is in another format".formatted(String.join(", ", others)));
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            if (!cluster.patience()
+                    .until(() -> complaint(RunningVersions.look(client)).isEmpty())) {
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "all members run %s, but after %d s %s"
+                                .formatted(
+                                        version,
+                                        cluster.patience().limit().toSeconds(),
+                                        complaint(RunningVersions.look(client)).orElse("they have just agreed")));
+            }
+        }
+    }
+}

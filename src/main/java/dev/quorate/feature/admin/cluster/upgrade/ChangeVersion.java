@@ -1,0 +1,81 @@
+package dev.quorate.feature.admin.cluster.upgrade;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.stages.SaveSnapshot;
+import dev.quorate.change.stages.VersionStages;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Changes the etcd version of a cluster, one member at a time, the leader last. Until the last member is upgraded, any
+ * member can return to the old version by its binary alone.
+ *
+ * @param step what is known about the step to another minor version; empty if the minor version stays the same
+ */
+record ChangeVersion(Rung rung, Optional<VersionStep> step, RestartRules rules, SnapshotTaker snapshots)
+        implements ClusterOperation {
+
+    @Override
+    public String name() {
+        return rung.command();
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        VersionStages stages = new VersionStages(cluster, rules);
+        RunningCluster running = cluster.etcd();
+        return List.of(
+                Stage.of(new CheckVersions(running, rung)),
+                checkOldData(cluster),
+                stages.fetchPrograms(),
+                stages.preparePrograms(),
+                Stage.of(SaveSnapshot.before(rung.version().toString(), cluster, running, snapshots, this::made)),
+                cluster.updateFile(),
+                Stage.of(
+                        step.flatMap(VersionStep::log).map(reason -> new SnapshotLog(running, rung.version(), reason))),
+                Stage.of(new EnableDowngrade(running, rung.version().minorVersion()))
+                        .onlyIf(rung.down()),
+                switchMembers(stages),
+                Stage.of(cluster.awaitHealthy()),
+                Stage.of(new AwaitVersion(running, rung.version())),
+                stages.installTools());
+    }
+
+    private Stage checkOldData(OperationContext cluster) {
+        boolean ends =
+                !rung.down() && step.isPresent() && step.get().to().equals(CheckV2Data.FIRST_WITHOUT.minorVersion());
+        return Stage.parallel(
+                        cluster.current(),
+                        layout -> new CheckV2Data(
+                                layout.node(), layout.spec().etcd().directory().resolve("etcdutl")))
+                .onlyIf(ends);
+    }
+
+    private Optional<String> made(EtcdClient client) throws InterruptedException {
+        return RunningVersions.look(client).allRun(rung.version())
+                ? Optional.of("all members run " + rung.version())
+                : Optional.empty();
+    }
+
+    private Stage switchMembers(VersionStages stages) {
+        Stage stage = stages.switchMembers();
+        return step.isPresent() && !rung.down()
+                ? stage.askingBeforeLast(
+                        "the last member is next: once it runs %s, members cannot go back by their binary alone, only by cluster downgrade"
+                                .formatted(rung.version()))
+                : stage;
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption("each member is restarted with etcd %s, one at a time".formatted(rung.version()));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.quorate.feature.admin.cluster.upgrade;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.binary.EtcdProgram;
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks a member's data for content of the v2 API before etcd 3.6, which does not start with it (etcd issue 20809). The check
+ * is that of {@code etcdutl check v2store}, on a copy.
+ *
+ * @param tool etcdutl on the host
+ */
+record CheckV2Data(Node node, Path tool) implements CheckStep {
+
+    /** The first version without the v2 API. */
+    static final EtcdVersion FIRST_WITHOUT = new EtcdVersion(3, 6, 0);
+
+    private static final ShellScript CHECK =
+            ShellScript.file("check-v2-data", "check the data for content of the v2 API");
+    private static final String SKIPPING = "write-only-skip-check";
+
+    /** The write-ahead log is copied and read, which can take minutes on a slow disk. */
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    @Override
+    public String title() {
+        return "check v2 data";
+    }
+
+    @Override
+    public String target() {
+        return node.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        Optional<EtcdVersion> installed =
+                EtcdProgram.versionAt(node.host(), node.program().etcd());
+        if (isSkipped()
+                || installed.filter(version -> version.atLeast(FIRST_WITHOUT)).isPresent()) {
+            return StepState.done();
+        }
+        Path log = node.settings()
+                .path(Setting.WAL_DIR)
+                .orElseGet(() -> node.data().resolve("wal"));
+        String found = node.host()
+                .run(CHECK.reads(tool, node.dataDirectory(), log).within(LIMIT))
+                .text()
+                .strip();
+        return switch (found) {
+            case "none" -> StepState.done("no content of the v2 API");
+            case "found" ->
+                StepState.blocked(
+                        "its data has content of the v2 API, with which etcd 3.6 does not start",
+                        "copy what is still needed to keys of the v3 API; then set v2-deprecation: %s under options in the cluster file, and upgrade to 3.6.13 or newer"
+                                .formatted(SKIPPING));
+            default ->
+                StepState.done(
+                        "",
+                        List.of(
+                                "not checked for content of the v2 API (%s): if enable-v2 was ever set, stop the member and run 'etcdutl check v2store --data-dir %s'"
+                                        .formatted(found.isEmpty() ? "no answer" : found, node.dataDirectory())));
+        };
+    }
+
+    private boolean isSkipped() {
+        return Setting.ofFlag("v2-deprecation")
+                .flatMap(node.settings()::get)
+                .filter(SKIPPING::equals)
+                .isPresent();
+    }
+}

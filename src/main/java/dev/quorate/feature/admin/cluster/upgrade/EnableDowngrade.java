@@ -1,0 +1,72 @@
+package dev.quorate.feature.admin.cluster.upgrade;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Maintenance.DowngradeAction;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+
+/**
+ * Enables the downgrade of a cluster, and waits until every member has written its data in the older format: an older etcd
+ * does not start with data in the newer one.
+ *
+ * @param version the older minor version
+ */
+record EnableDowngrade(RunningCluster cluster, String version) implements Step {
+
+    static final String TITLE = "enable downgrade";
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return cluster.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            return judge(RunningVersions.look(client));
+        }
+    }
+
+    StepState judge(RunningVersions running) {
+        if (!running.cluster().equals(version)) {
+            return StepState.needed(
+                    "the version of the cluster is " + running.cluster(), List.of("downgrade enable " + version));
+        }
+        if (running.rising()) {
+            return StepState.needed("no downgrade is enabled", List.of("downgrade enable " + version));
+        }
+        List<String> others = running.storedOtherwise(version);
+        return others.isEmpty()
+                ? StepState.done("the version of the cluster is " + version)
+                : StepState.needed(
+                        "the data of %s is not in the format of %s yet".formatted(String.join(", ", others), version));
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            cluster.patience().until(() -> !RunningVersions.look(client).rising());
+            RunningVersions running = RunningVersions.look(client);
+            if (!running.cluster().equals(version) && running.downgradingTo().isEmpty()) {
+                client.maintenance().downgrade(DowngradeAction.VALIDATE, version);
+                client.maintenance().downgrade(DowngradeAction.ENABLE, version);
+            }
+            if (!cluster.patience().until(() -> judge(RunningVersions.look(client)) instanceof StepState.Done)) {
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "the downgrade was enabled, but not every member has its data in the format of %s after %d s"
+                                .formatted(version, cluster.patience().limit().toSeconds()),
+                        "members try again every few seconds: run this again; or end it with downgrade cancel");
+            }
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.quorate.feature.admin.cluster.upgrade;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.runner.RollingChange;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.feature.admin.cluster.upgrade.Rung.Direction;
+import dev.quorate.kernel.command.Invocation;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Changes the version of a cluster step by step. Each step is an operation that the operator confirms. */
+record VersionRunner(RollingChange change, RestartRules rules, Direction direction, SnapshotTaker snapshots) {
+
+    /** @param ladder the versions to change to after {@code from}, in order */
+    void run(Invocation line, KnownCluster cluster, EtcdVersion from, List<EtcdVersion> ladder) throws Exception {
+        if (ladder.size() > 1) {
+            line.note("etcd takes one minor version at a time: %s, then %s".formatted(from, joined(ladder)));
+        }
+        KnownCluster current = cluster;
+        EtcdVersion before = from;
+        for (EtcdVersion version : ladder) {
+            if (line.dryRun() && !before.equals(from)) {
+                line.note("what the step to %s changes can be shown once this one is done".formatted(version));
+                return;
+            }
+            current = new VersionedFile(current).with(version);
+            Optional<VersionStep> step = VersionSteps.known().between(before, version);
+            step.ifPresent(known -> explain(line, known));
+            change.run(
+                    line,
+                    current,
+                    new ChangeVersion(new Rung(version, direction), step, rules, snapshots),
+                    version.equals(ladder.getLast()));
+            before = version;
+        }
+    }
+
+    private static void explain(Invocation line, VersionStep step) {
+        line.note("with etcd " + step.to() + ":");
+        step.changes().forEach(change -> line.note("  " + change));
+    }
+
+    private static String joined(List<EtcdVersion> versions) {
+        return versions.stream().map(String::valueOf).collect(Collectors.joining(", then "));
+    }
+}

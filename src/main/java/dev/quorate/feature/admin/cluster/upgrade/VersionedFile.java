@@ -1,0 +1,47 @@
+package dev.quorate.feature.admin.cluster.upgrade;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.model.spec.EtcdSpec.Source;
+import dev.quorate.model.spec.file.ClusterText;
+
+/** Sets another version of etcd in a cluster file. */
+record VersionedFile(KnownCluster cluster) {
+
+    /**
+     * Returns the cluster with {@code version}. If its programs come from a path on this machine that contains the old
+     * version, the path is changed to the new one. Programs that were adopted are replaced by those of the release.
+     *
+     * @throws OperatorException if the path does not contain the old version, or the file has an option that the new version
+     *     does not support
+     */
+    KnownCluster with(EtcdVersion version) {
+        String old = cluster.spec().etcd().version().toString();
+        if (old.equals(version.toString())) {
+            return cluster;
+        }
+        if (cluster.home().isAdopted() && cluster.spec().etcd().source() instanceof Source.Present) {
+            return cluster.with(text -> withVersion(text, version)
+                    .with("etcd", "source", "release")
+                    .with("etcd", "directory", cluster.spec().etcd().directory().toString()));
+        }
+        if (!(cluster.spec().etcd().source() instanceof Source.File(var path))) {
+            return cluster.with(text -> withVersion(text, version));
+        }
+        if (!path.toString().contains(old)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the cluster file takes etcd from %s, which does not say where %s is".formatted(path, version),
+                    "write version: %s and the path of it under etcd in the cluster file, then run this again"
+                            .formatted(version));
+        }
+        String source = path.toString().replace(old, version.toString());
+        return cluster.with(text -> withVersion(text, version).with("etcd", "source", source));
+    }
+
+    private static ClusterText withVersion(ClusterText text, EtcdVersion version) {
+        return text.with("etcd", "version", version.toString());
+    }
+}

@@ -1,0 +1,85 @@
+package dev.quorate.feature.admin.context;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.session.Connections;
+import dev.quorate.session.Context;
+import dev.quorate.session.ContextStore;
+import dev.quorate.session.Reply;
+import dev.quorate.session.Session;
+import dev.quorate.session.SessionResolver;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.SettingName;
+import dev.quorate.session.SettingName.Part;
+import dev.quorate.session.SettingValues;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.ProbeTimeouts;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Connects the session to another cluster, once that cluster has answered. */
+public final class ClusterConnector {
+
+    private final Sessions sessions;
+    private final SessionResolver resolver;
+    private final ContextStore contexts;
+    private final Connections connections;
+
+    public ClusterConnector(
+            Sessions sessions, SessionResolver resolver, ContextStore contexts, Connections connections) {
+        this.sessions = sessions;
+        this.resolver = resolver;
+        this.contexts = contexts;
+        this.connections = connections;
+    }
+
+    /**
+     * Connects with the connection options of the command itself.
+     *
+     * @param save name of the context to save the connection as; empty to save none
+     */
+    Connected connect(String endpoints, Optional<String> save) throws Exception {
+        SettingValues options = sessions.current().layers().line().only(Part.CONNECTION);
+        Session next = resolver.connectedTo(sessions.standing(), options.with(SettingName.ENDPOINTS, endpoints));
+        Optional<Context> context = save.map(name -> resolver.contextOf(next, name));
+        connections.forgetPasswords();
+        Session asking =
+                resolver.overlay(next, sessions.current().layers().line().only(Part.TIMING));
+        ClusterState state = sessions.under(asking, () -> answering(asking));
+        Optional<String> start = context.flatMap(contexts::saveForLater);
+        sessions.change(context.map(saved -> resolver.savedAs(next, saved)).orElse(next));
+        return new Connected(state, save, start);
+    }
+
+    Optional<String> warning() {
+        return sessions.standing().warning();
+    }
+
+    private ClusterState answering(Session session) throws InterruptedException {
+        ProbeResult look = ClusterProbe.look(
+                connections.client(), ProbeTimeouts.within(session.etcd().timeouts()));
+        return switch (look) {
+            case ClusterState state -> state;
+            case ProbeResult.Nothing nothing -> throw silent(nothing.replies());
+        };
+    }
+
+    private static OperatorException silent(List<Reply<?>> replies) {
+        List<Failure> failures =
+                replies.stream().flatMap(reply -> reply.failure().stream()).toList();
+        String why = failures.isEmpty()
+                ? "no endpoint is named"
+                : failures.getFirst().what();
+        String others = replies.size() > 1 ? ", nor does any other of " + replies.size() + " endpoints answer" : "";
+        String hint = failures.stream()
+                .map(Failure::hint)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse("the session was not changed");
+        return OperatorException.of(ExitCode.BAD_CONNECTION, why + others, hint);
+    }
+}

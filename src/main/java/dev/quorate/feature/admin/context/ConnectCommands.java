@@ -1,0 +1,63 @@
+package dev.quorate.feature.admin.context;
+
+import dev.quorate.adapter.etcd.EndpointList;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code connect}. */
+public final class ConnectCommands implements CommandGroup {
+
+    private static final Argument<List<String>> ENDPOINTS = Argument.oneOrMore(
+            "endpoints",
+            ValueTypes.ENDPOINTS.completing(CompletionKind.ENDPOINT),
+            "endpoints of the cluster, with or without scheme, separated by commas or spaces");
+    private static final Flag<Optional<String>> SAVE = Flag.optional(
+            "save",
+            ValueTypes.TEXT.named("name"),
+            "saves it as a context with this name; the first one saved is also used at later starts");
+
+    private final ClusterConnector connector;
+
+    public ConnectCommands(ClusterConnector connector) {
+        this.connector = connector;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("connect", "Connects to a cluster and checks that it answers")
+                .group("Session")
+                .changesSession()
+                .details("""
+                    Uses --cacert, --cert, --key, --user and --password-file for this and all later commands. No \
+                    setting of the previous cluster is kept. The password is asked for and never stored; with \
+                    --password-file, the name of the file is stored.
+
+                      connect 10.0.0.1,10.0.0.2,10.0.0.3 --cacert ca.pem --cert me.pem --key me-key.pem --save prod\
+                    """)
+                .arguments(ENDPOINTS)
+                .flags(SAVE)
+                .explainedBy(ConnectCommands::describe)
+                .runs(this::connect));
+    }
+
+    private void connect(Invocation line) throws Exception {
+        Connected connected = connector.connect(
+                String.join(",", line.get(ENDPOINTS)), line.get(SAVE).filter(_ -> !line.dryRun()));
+        line.print(connected.view());
+        connector.warning().ifPresent(line::note);
+        connected.note().ifPresent(line::note);
+    }
+
+    private static void describe(Invocation line) {
+        line.note("would send later lines to " + EndpointList.shown(String.join(",", line.get(ENDPOINTS)))
+                + ", if it answers");
+        line.get(SAVE).ifPresent(name -> line.note("would save that as the context " + name));
+    }
+}

@@ -1,0 +1,188 @@
+package dev.quorate.feature.admin.context;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.session.Connections;
+import dev.quorate.session.Context;
+import dev.quorate.session.ContextStore;
+import dev.quorate.session.Session;
+import dev.quorate.session.SessionResolver;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.SettingName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** {@code use} and {@code context …}. */
+public final class ContextCommands implements CommandGroup {
+
+    private static final String GROUP = "Session";
+    private static final ValueType<String> SAVED = ValueTypes.TEXT.named("name").completing(CompletionKind.CONTEXT);
+    private static final Argument<String> NAME = Argument.required("name", SAVED, "a saved context");
+    private static final Argument<String> NEW_NAME =
+            Argument.required("name", ValueTypes.TEXT.named("name"), "the name to save it under");
+    private static final Argument<Optional<String>> WHICH =
+            Argument.optional("name", SAVED, "a saved context; the one in use if left out");
+    private static final Flag<Boolean> NONE = Flag.bool("none", "uses no context, only the environment's settings");
+
+    private final Sessions sessions;
+    private final SessionResolver resolver;
+    private final ContextStore contexts;
+    private final Connections connections;
+
+    public ContextCommands(
+            Sessions sessions, SessionResolver resolver, ContextStore contexts, Connections connections) {
+        this.sessions = sessions;
+        this.resolver = resolver;
+        this.contexts = contexts;
+        this.connections = connections;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                declare("use", "Switches to a saved context, now and at later starts")
+                        .example("use prod")
+                        .alias("context use")
+                        .arguments(WHICH)
+                        .flags(NONE)
+                        .changesSession()
+                        .explainedBy(this::describeUse)
+                        .runs(this::use),
+                declare("context list", "Lists the saved contexts")
+                        .example("context list")
+                        .runs(this::list),
+                declare("context current", "Shows the name of the context in use")
+                        .example("context current")
+                        .runs(this::current),
+                declare("context show", "Shows the settings of a saved context")
+                        .example("context show prod")
+                        .arguments(WHICH)
+                        .runs(this::show),
+                declare("context explain", "Shows every setting in effect and where it comes from")
+                        .example("context explain")
+                        .runs(this::explain),
+                declare("context save", "Saves the current connection as a context")
+                        .example("context save staging")
+                        .arguments(NEW_NAME)
+                        .runsUnlessDryRun(this::save),
+                declare("context delete", "Deletes a saved context; its history, PKI and cluster file are kept")
+                        .example("context delete staging")
+                        .arguments(NAME)
+                        .runsUnlessDryRun(this::delete));
+    }
+
+    private static CommandSpec.Builder declare(String words, String summary) {
+        return CommandSpec.named(words, summary).group(GROUP);
+    }
+
+    private void use(Invocation line) {
+        connections.forgetPasswords();
+        if (line.get(NONE)) {
+            useNone(line);
+            return;
+        }
+        Context context = contexts.get(line.get(WHICH).orElseThrow(ContextCommands::noName));
+        if (!line.dryRun()) {
+            contexts.use(context.name());
+        }
+        sessions.change(resolver.using(sessions.standing(), context));
+        line.note("using " + context.name() + ": " + sessions.standing().endpointList());
+    }
+
+    private void describeUse(Invocation line) {
+        Session now = sessions.standing();
+        Session next = line.get(NONE)
+                ? resolver.withoutContext(now)
+                : resolver.using(now, contexts.get(line.get(WHICH).orElseThrow(ContextCommands::noName)));
+        resolver.differences(now, next).forEach(line::note);
+    }
+
+    private void useNone(Invocation line) {
+        if (!line.dryRun()) {
+            contexts.forgetCurrent();
+        }
+        sessions.change(resolver.withoutContext(sessions.standing()));
+    }
+
+    private void list(Invocation line) {
+        Optional<String> inUse = sessions.current().cluster();
+        List<Context> all = contexts.names().stream().map(contexts::get).toList();
+        Set<String> guarded =
+                contexts.names().stream().filter(contexts::isProtected).collect(Collectors.toSet());
+        line.print(new ContextList(all, inUse, guarded));
+    }
+
+    private void current(Invocation line) {
+        String name = sessions.current().cluster().orElseThrow(ContextCommands::noneInUse);
+        line.print(new Listing(List.of("name"), List.of(List.of(name))));
+    }
+
+    private void show(Invocation line) {
+        String name = line.get(WHICH).or(() -> sessions.current().cluster()).orElseThrow(ContextCommands::noneInUse);
+        Context context = contexts.get(name);
+        List<List<String>> rows = new ArrayList<>();
+        context.values().words().forEach((setting, word) -> rows.add(List.of(setting.word(), word)));
+        rows.add(List.of("protected", Boolean.toString(contexts.isProtected(name))));
+        line.print(new Listing(List.of("setting", "value"), rows));
+        resolver.using(sessions.standing(), context).warning().ifPresent(line::note);
+    }
+
+    private void explain(Invocation line) {
+        Session session = sessions.current();
+        List<List<String>> rows = resolver.explain(session).stream()
+                .map(value -> List.of(
+                        value.name().word(), value.shown(), value.source().toString()))
+                .toList();
+        line.print(new Listing(List.of("setting", "value", "source"), rows));
+        session.warning().ifPresent(line::note);
+        List<String> ignored = resolver.ignoredVariables(session);
+        if (!ignored.isEmpty()) {
+            line.note("without effect while a saved context is in use: " + String.join(", ", ignored));
+        }
+    }
+
+    private void save(Invocation line) {
+        Context context = resolver.contextOf(sessions.current(), line.get(NEW_NAME));
+        Optional<String> start = contexts.saveForLater(context);
+        sessions.change(resolver.savedAs(sessions.current(), context));
+        line.note("saved " + context.name() + ": "
+                + context.values().find(SettingName.ENDPOINTS).orElse(""));
+        start.ifPresent(other -> line.note(Connected.elsewhere(context.name(), other)));
+    }
+
+    private void delete(Invocation line) {
+        String name = contexts.get(line.get(NAME)).name();
+        if (contexts.isProtected(name)) {
+            new Confirmation(line)
+                    .of(new Risk.Loss(
+                            "changes to the cluster of " + name + " will no longer ask for confirmation", name));
+        }
+        contexts.delete(name);
+        if (sessions.standing().cluster().filter(name::equals).isPresent()) {
+            sessions.change(resolver.withoutContext(sessions.standing()));
+        }
+        line.note("deleted " + name);
+    }
+
+    private static OperatorException noName() {
+        return OperatorException.of(ExitCode.BAD_ARGUMENTS, "no context is named", "use NAME, or use --none");
+    }
+
+    private static OperatorException noneInUse() {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT, "no context is in use", "context list shows those that are saved");
+    }
+}

@@ -1,0 +1,22 @@
+package dev.quorate.feature.admin.context;
+
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import java.util.List;
+
+/** The command {@code whoami}. */
+record IdentityCommands(SessionIdentity identity) implements CommandGroup {
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("whoami", "Shows the user, roles and client certificate of the session")
+                .group("Session")
+                .details("""
+    Without a login, etcd takes the common name of the client certificate as the user. What needs no \
+    cluster is shown even if the cluster does not answer.
+
+      whoami
+    """)
+                .runs(line -> line.print(identity.describe())));
+    }
+}

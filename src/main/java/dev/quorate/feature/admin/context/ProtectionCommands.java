@@ -1,0 +1,145 @@
+package dev.quorate.feature.admin.context;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.OnProtected;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.session.ContextStore;
+import dev.quorate.session.Protection;
+import dev.quorate.session.Sessions;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code protect}, {@code unprotect} and {@code unlock}. */
+public final class ProtectionCommands implements CommandGroup {
+
+    private static final Duration LONGEST = Duration.ofHours(8);
+    private static final Argument<Optional<String>> WHICH = Argument.optional(
+            "name",
+            ValueTypes.TEXT.named("name").completing(CompletionKind.CONTEXT),
+            "a saved context; the one in use if left out");
+    private static final ValueType<Duration> A_WHILE = ValueType.of("duration", ProtectionCommands::aWhile);
+    private static final Argument<Duration> TIME =
+            Argument.required("duration", A_WHILE, "how long, such as 15m; at most 8h");
+    private static final Argument<List<String>> REASON = Argument.oneOrMore(
+            "reason", ValueType.of("reason", ProtectionCommands::reason), "reason, for the audit log");
+
+    private final Sessions sessions;
+    private final ContextStore contexts;
+    private final Protection protection;
+
+    public ProtectionCommands(Sessions sessions, ContextStore contexts, Protection protection) {
+        this.sessions = sessions;
+        this.contexts = contexts;
+        this.protection = protection;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                declare("protect", "Protects a context: changes need confirmation, and scripts cannot make any")
+                        .example("protect prod")
+                        .details("""
+                            The prompt shows PROTECTED. Every change asks for confirmation, and destructive commands \
+                            require typing the context's name. Changes from scripts and pipes are refused. \
+                            unlock allows changes for a while; protect ends that early.\
+                            """)
+                        .arguments(WHICH)
+                        .runsUnlessDryRun(this::protect),
+                declare("unprotect", "Removes the protection of a context")
+                        .example("unprotect prod")
+                        .arguments(WHICH)
+                        .runsUnlessDryRun(this::unprotect),
+                declare("unlock", "Allows this console to change the protected context for a while")
+                        .changesSession()
+                        .details("""
+                            Ends after that time, with the console or script, or with protect. The prompt shows the \
+                            time left. The reason is written to the audit log.
+
+                              unlock 15m INC-42: drop the stale lock\
+                            """)
+                        .arguments(TIME, REASON)
+                        .explainedBy(line -> line.note(
+                                "would allow changes to " + inUse() + " for " + DurationText.text(line.get(TIME))))
+                        .runs(this::unlock));
+    }
+
+    /**
+     * Declares a command that is recorded as a change but also runs on a protected context, since it controls the protection.
+     */
+    private static CommandSpec.Builder declare(String words, String summary) {
+        return CommandSpec.named(words, summary)
+                .group("Session")
+                .effect(Effect.WRITES)
+                .onProtected(OnProtected.RUNS);
+    }
+
+    private void protect(Invocation line) {
+        String name = named(line);
+        protection.protect(name);
+        line.note(name + " is protected");
+    }
+
+    private void unprotect(Invocation line) {
+        String name = named(line);
+        if (!contexts.isProtected(name)) {
+            line.note(name + " was not protected");
+            return;
+        }
+        new Confirmation(line).of(new Risk.Loss("changes to " + name + " will no longer ask for confirmation", name));
+        protection.unprotect(name);
+        line.note(name + " is no longer protected");
+    }
+
+    private void unlock(Invocation line) {
+        String name = inUse();
+        if (!contexts.isProtected(name)) {
+            line.note(name + " is not protected, there is nothing to unlock");
+            return;
+        }
+        var until = protection.unlock(name, line.get(TIME));
+        line.note(name + " is unlocked until " + until.truncatedTo(ChronoUnit.SECONDS)
+                + ", in this console or script only");
+    }
+
+    private String named(Invocation line) {
+        return contexts.get(line.get(WHICH).orElseGet(this::inUse)).name();
+    }
+
+    private String inUse() {
+        return sessions.current()
+                .cluster()
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "no context is in use, and only a saved one can be protected",
+                        "save it with context save NAME, or use NAME"));
+    }
+
+    private static Duration aWhile(String word) throws BadValueException {
+        Duration time = ValueTypes.DURATION.parse(word);
+        if (time.isNegative() || time.isZero() || time.compareTo(LONGEST) > 0) {
+            throw new BadValueException("more than 0 and at most 8h");
+        }
+        return time;
+    }
+
+    private static String reason(String word) throws BadValueException {
+        if (word.isBlank()) {
+            throw new BadValueException("a reason is required");
+        }
+        return word;
+    }
+}

@@ -1,0 +1,142 @@
+package dev.quorate.feature.admin.context;
+
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.Secrecy;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.session.Connections;
+import dev.quorate.session.Session;
+import dev.quorate.session.SessionResolver;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.SettingName;
+import dev.quorate.session.SettingValues;
+import java.util.Arrays;
+import java.util.List;
+
+/** {@code set} and {@code unset}: settings of the console, until it ends. */
+public final class SettingCommands implements CommandGroup {
+
+    private static final String GROUP = "Session";
+    private static final List<String> WORDS = Arrays.stream(SettingName.values())
+            .filter(SettingCommands::settable)
+            .map(SettingName::word)
+            .toList();
+    private static final ValueType<SettingName> SETTING =
+            new ValueType<>("setting", WORDS, CompletionKind.SETTING, SettingCommands::setting);
+    private static final Argument<SettingName> NAME = Argument.required("setting", SETTING, "name of the setting");
+    /** A value is hidden in the same way as the value of the flag with the setting's name. */
+    private static final Secrecy OF_SETTING = new Secrecy(
+            "as its setting",
+            (word, line) -> SettingName.of(line.before())
+                    .map(name -> name.type().secrecy())
+                    .orElse(Secrecy.NONE)
+                    .shown(word, line));
+
+    private static final Argument<String> VALUE =
+            Argument.required("value", ValueTypes.TEXT.named("value").keeping(OF_SETTING), "the new value");
+
+    private final Sessions sessions;
+    private final SessionResolver resolver;
+    private final Connections connections;
+
+    public SettingCommands(Sessions sessions, SessionResolver resolver, Connections connections) {
+        this.sessions = sessions;
+        this.resolver = resolver;
+        this.connections = connections;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("set", "Changes a setting until the console ends")
+                        .example("set command-timeout 30s")
+                        .group(GROUP)
+                        .changesSession()
+                        .details("context explain shows all settings and where each came from.")
+                        .arguments(NAME, VALUE)
+                        .inScripts(SettingCommands::checkValue)
+                        .explainedBy(line -> resolver.differences(sessions.standing(), withValue(line))
+                                .forEach(line::note))
+                        .runs(this::set),
+                CommandSpec.named("unset", "Resets what set changed")
+                        .example("unset command-timeout")
+                        .group(GROUP)
+                        .changesSession()
+                        .arguments(NAME)
+                        .explainedBy(line -> resolver.differences(sessions.standing(), withoutValue(line))
+                                .forEach(line::note))
+                        .runs(this::unset),
+                CommandSpec.named("x", "Turns the setting expand on or off, as \\x does in psql")
+                        .group(GROUP)
+                        .changesSession()
+                        .hide()
+                        .runs(this::toggleExpand));
+    }
+
+    private void set(Invocation line) {
+        forgetPasswords(line.get(NAME));
+        sessions.change(withValue(line));
+    }
+
+    private void unset(Invocation line) {
+        forgetPasswords(line.get(NAME));
+        sessions.change(withoutValue(line));
+    }
+
+    private Session withValue(Invocation line) {
+        return resolver.with(sessions.standing(), line.get(NAME), value(line));
+    }
+
+    /** Files are checked when the line runs, because an earlier line may create them. */
+    private static void checkValue(Values line) {
+        if (!line.get(NAME).type().equals(ValueTypes.FILE)) {
+            SettingValues.check(line.get(NAME), value(line));
+        }
+    }
+
+    /** Every switch can be set to on or off, though etcdctl's flags take only true or false. */
+    private static String value(Values line) {
+        String word = line.get(VALUE);
+        boolean switched = line.get(NAME).type().equals(ValueTypes.BOOL) && (word.equals("on") || word.equals("off"));
+        return switched ? String.valueOf(word.equals("on")) : word;
+    }
+
+    private Session withoutValue(Invocation line) {
+        return resolver.without(sessions.standing(), line.get(NAME));
+    }
+
+    private void forgetPasswords(SettingName changed) {
+        if (changed.part() == SettingName.Part.CONNECTION) {
+            connections.forgetPasswords();
+        }
+    }
+
+    private void toggleExpand(Invocation line) {
+        String next = sessions.standing().options().expand() ? "off" : "on";
+        sessions.change(resolver.with(sessions.standing(), SettingName.EXPAND, next));
+        line.note("expand is " + next);
+    }
+
+    /** Secrets cannot be set, as they would stay on the screen and in the history. The context is changed with {@code use}. */
+    private static boolean settable(SettingName name) {
+        return !name.secret() && name != SettingName.CONTEXT;
+    }
+
+    private static SettingName setting(String word) throws BadValueException {
+        return switch (word) {
+            case "password" -> throw new BadValueException("set user NAME, and the password is asked for");
+            case "auth-jwt-token" ->
+                throw new BadValueException("start quorate with ETCDCTL_AUTH_JWT_TOKEN in its environment");
+            case "context" -> throw new BadValueException("use NAME moves to a context");
+            default ->
+                SettingName.of(word)
+                        .orElseThrow(() -> new BadValueException("must be one of " + String.join(", ", WORDS)));
+        };
+    }
+}

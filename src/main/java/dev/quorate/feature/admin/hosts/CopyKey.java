@@ -1,0 +1,116 @@
+package dev.quorate.feature.admin.hosts;
+
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.adapter.remote.ssh.SshHosts;
+import dev.quorate.adapter.remote.ssh.SshSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.GoText;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Adds a public key to {@code authorized_keys} on every host that lacks it, then asks each server whether it accepts the key.
+ */
+final class CopyKey {
+
+    private static final ShellScript ADD = ShellScript.file("add-authorized-key", "write ~/.ssh/authorized_keys");
+
+    private final SshHosts connections;
+    private final Function<SshSettings, Host> audited;
+    private final Invocation line;
+
+    CopyKey(SshHosts connections, Function<SshSettings, Host> audited, Invocation line) {
+        this.audited = audited;
+        this.connections = connections;
+        this.line = line;
+    }
+
+    void to(List<SshSettings> hosts, PublicKey key, int width) throws InterruptedException {
+        String names = hosts.stream().map(SshSettings::name).collect(Collectors.joining(", "));
+        String consequence = "%s will be allowed to log in on %s".formatted(key.file(), names);
+        if (line.dryRun()) {
+            line.note(consequence);
+            return;
+        }
+        new Confirmation(line).of(new Risk.Disruption(consequence));
+        List<CommandAnswer<Copied>> answers = CommandAnswer.ofAll(hosts, width, host -> copied(host, key));
+        line.print(new CopiedView(CommandAnswer.values(answers)));
+        CommandAnswer.requireAll(answers, line::note);
+    }
+
+    private Copied copied(SshSettings host, PublicKey key) throws InterruptedException {
+        byte[] input = (key.text() + "\n").getBytes(StandardCharsets.UTF_8);
+        CommandResult result = audited.apply(host).run(ADD.changes().withInput(input));
+        if (!result.succeeded()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "cannot write ~/.ssh/authorized_keys on %s: %s"
+                            .formatted(host.name(), result.errorText().strip()),
+                    "check its owner and the free space there: ls -ld ~ ~/.ssh ~/.ssh/*; df ~");
+        }
+        if (!connections.letsIn(host, key.text())) {
+            throw new KeyRejection(connections.host(host)).failure();
+        }
+        return new Copied(host.name(), result.text().strip().equals("added"));
+    }
+
+    /** Whether the key had to be added to a host. */
+    private record Copied(String host, boolean added) {
+        String state() {
+            return added ? "added" : "there already";
+        }
+    }
+
+    private record CopiedView(List<Copied> hosts) implements View {
+
+        @Override
+        public Tree tree() {
+            return Tree.array(hosts.stream()
+                    .map(each -> Tree.fields()
+                            .put("host", each.host())
+                            .put("added", each.added())
+                            .build())
+                    .toList());
+        }
+
+        @Override
+        public Table table() {
+            return Table.leftAligned(
+                    List.of("host", "key"),
+                    hosts.stream()
+                            .map(each -> List.of(each.host(), each.state()))
+                            .toList());
+        }
+
+        @Override
+        public boolean tabular() {
+            return true;
+        }
+
+        @Override
+        public void lines(LineSink out) {
+            hosts.forEach(each -> out.line(each.host() + ", " + each.state()));
+        }
+
+        @Override
+        public void fields(LineSink out) {
+            hosts.forEach(each -> {
+                out.line("\"Host\" : " + GoText.quote(each.host()));
+                out.line("\"Key\" : " + GoText.quote(each.state()));
+                out.line("");
+            });
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package dev.quorate.feature.admin.hosts;
+
+import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.kernel.output.GoText;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Explains journal entries: shows each known line once, the most serious first, with its hosts, its cause and what to do.
+ *
+ * @param others the number of entries that are not known
+ */
+record ExplainedLogs(List<Found> found, int others) implements View {
+
+    private static final int SECONDS = "2026-11-20T13:46:57".length();
+
+    /** A known line and the entries that contain it, sorted by time. */
+    record Found(KnownLogLine line, List<LogEntry> entries) {
+
+        private List<String> hosts() {
+            return entries.stream().map(LogEntry::host).distinct().sorted().toList();
+        }
+
+        private String last() {
+            return entries.getLast().time().substring(0, SECONDS).replace('T', ' ');
+        }
+
+        private String times() {
+            return entries.size() == 1 ? "once" : entries.size() + " times";
+        }
+    }
+
+    static ExplainedLogs of(List<LogEntry> entries) {
+        Map<KnownLogLine, List<LogEntry>> found = new HashMap<>();
+        int others = 0;
+        for (LogEntry entry : entries) {
+            Optional<KnownLogLine> known = KnownLogLine.in(entry.message());
+            known.ifPresent(line ->
+                    found.computeIfAbsent(line, any -> new ArrayList<>()).add(entry));
+            others += known.isPresent() ? 0 : 1;
+        }
+        return new ExplainedLogs(
+                KnownLogLine.all().stream()
+                        .map(line -> new Found(line, List.copyOf(found.getOrDefault(line, List.of()))))
+                        .filter(each -> !each.entries().isEmpty())
+                        .toList(),
+                others);
+    }
+
+    @Override
+    public Tree tree() {
+        return Tree.array(found.stream()
+                .map(each -> Tree.fields()
+                        .put("line", each.line().text())
+                        .put("times", each.entries().size())
+                        .put(
+                                "hosts",
+                                Tree.array(each.hosts().stream().map(Tree::of).toList()))
+                        .put("last", each.entries().getLast().time() + "Z")
+                        .put("cause", each.line().cause())
+                        .put("do", each.line().remedy())
+                        .put("source", each.line().source())
+                        .build())
+                .toList());
+    }
+
+    @Override
+    public Table table() {
+        return Table.leftAligned(
+                List.of("line", "times", "hosts", "cause", "do"),
+                found.stream()
+                        .map(each -> List.of(
+                                each.line().text(),
+                                Integer.toString(each.entries().size()),
+                                String.join(", ", each.hosts()),
+                                each.line().cause(),
+                                each.line().remedy()))
+                        .toList());
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        for (Found each : found) {
+            out.line("\"" + each.line().text() + "\"");
+            out.line(
+                    "  seen:  " + each.times() + " on " + String.join(", ", each.hosts()) + ", last at " + each.last());
+            out.line("  cause: " + each.line().cause());
+            out.line("  do:    " + each.line().remedy());
+        }
+        out.line((found.isEmpty() ? "nothing that is known to need attention" : "nothing is known of the rest") + ": "
+                + others + (others == 1 ? " entry" : " entries"));
+    }
+
+    @Override
+    public void fields(LineSink out) {
+        for (Found each : found) {
+            out.line("\"Line\" : " + GoText.quote(each.line().text()));
+            out.line("\"Times\" : " + each.entries().size());
+            out.line("\"Cause\" : " + GoText.quote(each.line().cause()));
+            out.line("\"Do\" : " + GoText.quote(each.line().remedy()));
+            out.line("");
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.quorate.feature.admin.hosts;
+
+import dev.quorate.adapter.remote.ssh.SshSettings;
+import dev.quorate.adapter.remote.ssh.Sudo;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.node.HostSettings;
+import dev.quorate.kernel.command.ChangeTarget;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Sessions;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the hosts of a command line: those it names, which are members of the cluster file or other hosts, or else all
+ * members.
+ */
+final class HostChoice {
+
+    private final QuorateHome home;
+    private final ClusterChoice clusters;
+
+    HostChoice(QuorateHome home, Sessions sessions) {
+        this.home = home;
+        this.clusters = new ClusterChoice(home, sessions);
+    }
+
+    /** The hosts in the order named, each once. */
+    List<SshSettings> of(Values line) {
+        Optional<ClusterSpec> cluster = clusterFile(line).map(ClusterFile::load);
+        List<String> words = HostFlags.named(line);
+        if (words.isEmpty()) {
+            words = cluster.orElseThrow(this::notClear).members().stream()
+                    .map(NodeSpec::name)
+                    .toList();
+        }
+        Map<String, SshSettings> hosts = new LinkedHashMap<>();
+        for (String word : words) {
+            SshSettings host = overlaid(line, settings(cluster, word));
+            hosts.putIfAbsent(word, host);
+        }
+        return List.copyOf(hosts.values());
+    }
+
+    private Optional<Path> clusterFile(Values line) {
+        return line.get(HostFlags.FILE).map(Path::toAbsolutePath).or(clusters::fileInUse);
+    }
+
+    /** The cluster whose hosts a command line changes. */
+    ChangeTarget target(Values line) {
+        return clusters.target(line.get(HostFlags.FILE), Optional.empty());
+    }
+
+    private SshSettings settings(Optional<ClusterSpec> cluster, String word) {
+        return cluster.flatMap(spec -> spec.member(word).map(member -> settings(spec, member)))
+                .orElseGet(() -> SshSettings.of(word));
+    }
+
+    private SshSettings settings(ClusterSpec spec, NodeSpec member) {
+        if (!spec.service().onHosts()) {
+            Path directory =
+                    new ClusterHome(home.cluster(spec.name())).members().resolve(member.name());
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "%s of %s is a process on this machine, not a host".formatted(member.name(), spec.name()),
+                    "its files are in %s, its log is %s".formatted(directory, directory.resolve("log")));
+        }
+        return HostSettings.of(spec, member);
+    }
+
+    /** Applies the flags of the line. Commands run as the login user unless the line asks for sudo: reading needs no root. */
+    private static SshSettings overlaid(Values line, SshSettings host) {
+        List<Path> identities = line.get(HostFlags.IDENTITY);
+        return host.withUser(line.get(HostFlags.SSH_USER).or(host::user))
+                .withIdentities(identities.isEmpty() ? host.identities() : identities)
+                .withJump(line.get(HostFlags.JUMP).or(host::jump))
+                .withKnownHosts(line.get(HostFlags.KNOWN_HOSTS).or(host::knownHosts))
+                .withAcceptNew(line.get(HostFlags.ACCEPT_NEW) || host.acceptNew())
+                .withSudo(Sudo.NONE);
+    }
+
+    private OperatorException notClear() {
+        List<String> names = clusters.files().names();
+        return OperatorException.of(
+                ExitCode.BAD_ARGUMENTS,
+                "no hosts selected",
+                names.isEmpty()
+                        ? "name them: --hosts root@10.0.0.1,root@10.0.0.2"
+                        : "name a cluster with --cluster (there are %s), or hosts with --hosts"
+                                .formatted(String.join(", ", names)));
+    }
+}

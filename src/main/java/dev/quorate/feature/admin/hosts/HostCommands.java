@@ -1,0 +1,191 @@
+package dev.quorate.feature.admin.hosts;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ssh.SshHosts;
+import dev.quorate.adapter.remote.ssh.SshSettings;
+import dev.quorate.adapter.remote.ssh.Sudo;
+import dev.quorate.base.environment.UserHome;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.ChangeTarget;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.audit.Auditor;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The {@code host} commands. */
+public final class HostCommands implements CommandGroup {
+
+    private static final Argument<List<String>> COMMAND =
+            Argument.oneOrMore("command", ValueTypes.PROGRAM.named("command"), "the command to run");
+    private static final Flag<String> UNIT =
+            Flag.value("unit", ValueTypes.TEXT.named("unit"), "etcd", "the systemd unit");
+    private static final Flag<Integer> LINES = Flag.value(
+                    "lines", ValueTypes.INT32, 50, "number of entries from each host")
+            .shortName('n');
+    private static final Flag<Optional<String>> SINCE = Flag.optional(
+            "since", ValueTypes.TEXT.named("time"), "entries since: 10m, 2h, today, \"2026-01-31 14:00\" (UTC)");
+    private static final Flag<Boolean> FOLLOW =
+            Flag.bool("follow", "follows the journals until interrupted").shortName('f');
+    private static final Flag<Boolean> EXPLAIN =
+            Flag.bool("explain", "explains known lines of etcd's log and what to do about them");
+    private static final Flag<Optional<Path>> PUBLIC_KEY = Flag.optional(
+            "public-key",
+            ValueType.of("file", Path::of).completing(CompletionKind.FILE),
+            "the public key to copy (default: the first of ~/.ssh/id_ed25519.pub, id_ecdsa.pub, id_rsa.pub)");
+
+    private final HostChoice choice;
+    private final Supplier<SshHosts> connections;
+    private final Auditor auditor;
+    private final Map<String, String> environment;
+
+    /** @param connections created on first use */
+    public HostCommands(
+            QuorateHome home,
+            Sessions sessions,
+            Supplier<SshHosts> connections,
+            Auditor auditor,
+            Map<String, String> environment) {
+        this.choice = new HostChoice(home, sessions);
+        this.connections = connections;
+        this.auditor = auditor;
+        this.environment = environment;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                declare(
+                                "facts",
+                                "Shows system, memory, disk, clock and etcd of each host",
+                                Effect.READS,
+                                HostHelp.FACTS)
+                        .flags(HostFlags.with())
+                        .explainedBy(line -> describe(line, "read system, memory, disk, clock and etcd"))
+                        .runs(this::facts),
+                declare("exec", "Runs a command on several hosts at once", Effect.WRITES, HostHelp.EXEC)
+                        .arguments(COMMAND)
+                        .reparses(line -> line.get(COMMAND).size() == 1)
+                        .flags(execFlags())
+                        .runs(this::exec),
+                onCommand(),
+                logsCommand(),
+                declare(
+                                "trust",
+                                "Shows SSH host keys and adds unknown ones to known_hosts",
+                                Effect.READS,
+                                HostHelp.TRUST)
+                        .flags(HostFlags.with())
+                        .explainedBy(line -> describe(line, "add the host key to known_hosts if it is new"))
+                        .runs(this::trust),
+                declare(
+                                "copy-key",
+                                "Copies your SSH public key to hosts, asking for the password once",
+                                Effect.WRITES,
+                                HostHelp.COPY_KEY)
+                        .flags(HostFlags.with(PUBLIC_KEY))
+                        .runs(this::copyKey));
+    }
+
+    private CommandSpec logsCommand() {
+        return declare("logs", "Shows the journals of several hosts, merged by time", Effect.READS, HostHelp.LOGS)
+                .flags(HostFlags.with(
+                        UNIT, LINES, SINCE, FOLLOW, EXPLAIN, HostFlags.SUDO, SudoFlags.FILE, SudoFlags.ENVIRONMENT))
+                .explainedBy(line -> describe(line, "read the journal of " + line.get(UNIT)))
+                .runs(this::logs);
+    }
+
+    private CommandSpec onCommand() {
+        return CommandSpec.named("on", "Runs a command on all hosts, or on those named")
+                .group("Hosts")
+                .effect(Effect.WRITES)
+                .changes(choice::target)
+                .details(HostHelp.ON)
+                .arguments(HostFlags.TARGETS, COMMAND)
+                .reparses(line -> line.get(COMMAND).size() == 1)
+                .flags(Stream.of(execFlags())
+                        .filter(flag -> !flag.equals(HostFlags.HOSTS))
+                        .toArray(Flag<?>[]::new))
+                .runs(this::exec);
+    }
+
+    private static Flag<?>[] execFlags() {
+        return HostFlags.with(HostFlags.DIFF, HostFlags.ROLLING, HostFlags.SUDO, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+    }
+
+    private CommandSpec.Builder declare(String word, String summary, Effect effect, String details) {
+        return CommandSpec.named("host " + word, summary)
+                .group("Hosts")
+                .effect(effect)
+                .changes(choice::target)
+                .details(details);
+    }
+
+    private void describe(Invocation line, String action) {
+        choice.of(line)
+                .forEach(host ->
+                        line.note("%s (SSH to %s): would %s".formatted(host.name(), host.destination(), action)));
+    }
+
+    private void facts(Invocation line) throws InterruptedException {
+        List<CommandAnswer<FactsOfHost>> answers = CommandAnswer.ofAll(
+                choice.of(line),
+                line.get(HostFlags.WIDTH),
+                host -> FactsOfHost.of(connections.get().host(host), auditor.clock()));
+        line.print(new FactsView(CommandAnswer.values(answers)));
+        CommandAnswer.requireAll(answers, line::note);
+    }
+
+    private void exec(Invocation line) throws InterruptedException {
+        HostCommandLine command = new HostCommandLine(line.get(COMMAND));
+        new Exec(audited(line), line).run(command, withSudo(line));
+    }
+
+    private void logs(Invocation line) throws InterruptedException {
+        Journals.Request request =
+                new Journals.Request(line.get(UNIT), line.get(LINES), line.get(SINCE), line.get(FOLLOW));
+        List<SshSettings> hosts = withSudo(line);
+        Journals journals = new Journals(connections.get(), line, hosts);
+        if (request.follow()) {
+            journals.follow(request, line.get(HostFlags.WIDTH));
+        } else {
+            journals.show(request, line.get(HostFlags.WIDTH), line.get(EXPLAIN) ? ExplainedLogs::of : journals::plain);
+        }
+    }
+
+    private void trust(Invocation line) throws InterruptedException {
+        new HostTrust(connections.get(), line)
+                .establish(choice.of(line), line.get(HostFlags.WIDTH), line.get(HostFlags.ACCEPT_NEW));
+    }
+
+    private void copyKey(Invocation line) throws InterruptedException {
+        Path home = UserHome.of(environment);
+        PublicKey key = PublicKey.find(line.get(PUBLIC_KEY), home);
+        new CopyKey(connections.get(), audited(line), line).to(choice.of(line), key, line.get(HostFlags.WIDTH));
+    }
+
+    private List<SshSettings> withSudo(Invocation line) {
+        Sudo sudo = line.get(HostFlags.SUDO) ? Sudo.AUTO : Sudo.NONE;
+        return choice.of(line).stream().map(host -> host.withSudo(sudo)).toList();
+    }
+
+    private Function<SshSettings, Host> audited(Invocation line) {
+        String cluster = choice.target(line) instanceof ChangeTarget.Named(String name) ? name : "";
+        return host -> auditor.audited(
+                connections.get().host(host), cluster, line.command().words());
+    }
+}

@@ -1,0 +1,56 @@
+package dev.quorate.feature.admin.hosts;
+
+import dev.quorate.adapter.remote.ssh.SeenHostKey;
+import dev.quorate.adapter.remote.ssh.SshHosts;
+import dev.quorate.adapter.remote.ssh.SshSettings;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import java.util.List;
+
+/** Shows the keys of all hosts, and adds the unknown ones to {@code known_hosts} after one confirmation. */
+final class HostTrust {
+
+    private final SshHosts connections;
+    private final Invocation line;
+
+    HostTrust(SshHosts connections, Invocation line) {
+        this.connections = connections;
+        this.line = line;
+    }
+
+    void establish(List<SshSettings> hosts, int width, boolean acceptNew) throws InterruptedException {
+        List<CommandAnswer<SeenHostKey>> answers =
+                CommandAnswer.ofAll(hosts, width, host -> connections.hostKey(host.withAcceptNew(false)));
+        List<SeenHostKey> keys = CommandAnswer.values(answers);
+        line.print(new HostTrustView(keys));
+        List<SeenHostKey> unknown = SeenHostKey.unknown(keys);
+        if (unknown.isEmpty()) {
+            line.note("no unknown host key");
+        } else if (line.dryRun()) {
+            line.note(consequence(unknown));
+        } else {
+            confirm(unknown, acceptNew);
+            unknown.forEach(SeenHostKey::remember);
+            line.note(
+                    "remembered " + count(unknown) + " in " + unknown.getFirst().file());
+        }
+        keys.forEach(SeenHostKey::refuseContradiction);
+        CommandAnswer.requireAll(answers, line::note);
+    }
+
+    private void confirm(List<SeenHostKey> unknown, boolean acceptNew) {
+        if (!acceptNew) {
+            new Confirmation(line).of(new Risk.Disruption(consequence(unknown)));
+        }
+    }
+
+    private static String consequence(List<SeenHostKey> unknown) {
+        return "%s will be trusted from now on, written to %s: compare the fingerprints with what ssh-keygen -l -f shows on the hosts"
+                .formatted(count(unknown), unknown.getFirst().file());
+    }
+
+    private static String count(List<SeenHostKey> keys) {
+        return keys.size() + (keys.size() == 1 ? " host key" : " host keys");
+    }
+}

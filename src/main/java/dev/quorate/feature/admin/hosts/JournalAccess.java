@@ -1,0 +1,67 @@
+package dev.quorate.feature.admin.hosts;
+
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Whether the journal of a host can be read. {@link #READ} reports this first, on standard error. journalctl itself does not:
+ * it shows users without permission only their own entries, none of which belong to a system unit, and exits normally.
+ *
+ * @param user the user who reads the journal
+ * @param unit the load state of the unit in systemd: {@code loaded}, {@code not-found}
+ * @param rest the messages of journalctl
+ */
+record JournalAccess(State state, String user, String unit, String rest) {
+
+    /** Whether the user can read the journal of the system. */
+    enum State {
+        READABLE,
+        UNREADABLE,
+        ABSENT
+    }
+
+    static final ShellScript READ = ShellScript.file("read-journal", "read the journal");
+
+    private static final Pattern FIRST_LINE =
+            Pattern.compile("(?s)journal (READABLE|UNREADABLE|ABSENT) (\\S+) ([a-z-]*)\\n(.*)");
+
+    private static final String NOT_FOUND = "not-found";
+
+    /** Parses standard error; empty until the first line is complete. */
+    static Optional<JournalAccess> of(String errors) {
+        Matcher parts = FIRST_LINE.matcher(errors);
+        return parts.matches()
+                ? Optional.of(new JournalAccess(
+                        State.valueOf(parts.group(1)),
+                        parts.group(2),
+                        parts.group(3),
+                        parts.group(4).strip()))
+                : Optional.empty();
+    }
+
+    boolean knowsUnit() {
+        return !unit.equals(NOT_FOUND);
+    }
+
+    /** @throws OperatorException if the journal of the system cannot be read */
+    void require(String host) {
+        switch (state) {
+            case READABLE -> {}
+            case UNREADABLE ->
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "%s may not read the journal of %s".formatted(user, host),
+                        "add --sudo, or have %1$s added to the group systemd-journal there: usermod -aG systemd-journal %1$s"
+                                .formatted(user));
+            case ABSENT ->
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "there is no journal on " + host,
+                        "see there whether systemd-journald runs, and Storage in /etc/systemd/journald.conf");
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package dev.quorate.feature.admin.hosts;
+
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ssh.SshHosts;
+import dev.quorate.adapter.remote.ssh.SshSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.View;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The journals of several hosts, merged by time. */
+final class Journals {
+
+    private static final Duration LONGEST = Duration.ofDays(30);
+
+    private final SshHosts connections;
+    private final Invocation line;
+    private final List<SshSettings> hosts;
+
+    /**
+     * Which entries to show.
+     *
+     * @param since a time as journalctl accepts it, or a duration such as {@code 10m}
+     */
+    record Request(String unit, int lines, Optional<String> since, boolean follow) {
+
+        ShellCommand command() {
+            return JournalAccess.READ.reads(journalctl("short-iso-precise", wanted()));
+        }
+
+        /**
+         * The command that follows the journal.
+         *
+         * @param after the cursor of the last entry received; empty to start with the requested entries
+         */
+        ShellCommand command(Optional<String> after) {
+            List<Object> wanted = after.<List<Object>>map(cursor -> List.of("--after-cursor", cursor, "--no-tail"))
+                    .orElseGet(this::wanted);
+            List<Object> following =
+                    Stream.concat(wanted.stream(), Stream.of("-f")).toList();
+            return JournalAccess.READ.reads(journalctl("export", following)).within(LONGEST);
+        }
+
+        private List<Object> wanted() {
+            return since.<List<Object>>map(
+                            begin -> List.of("--since", begin.matches("\\d+(s|m|h|d)") ? "-" + begin : begin))
+                    .orElseGet(() -> List.of("-n", lines));
+        }
+
+        private Object[] journalctl(String form, List<Object> wanted) {
+            List<Object> words = new ArrayList<>(List.of(unit, "--no-pager", "-q", "-o", form, "-u", unit));
+            words.addAll(wanted);
+            return words.toArray();
+        }
+    }
+
+    Journals(SshHosts connections, Invocation line, List<SshSettings> hosts) {
+        this.connections = connections;
+        this.line = line;
+        this.hosts = hosts;
+    }
+
+    /** @param result turns the entries into the view to print */
+    void show(Request request, int width, Function<List<LogEntry>, View> result) throws InterruptedException {
+        List<CommandAnswer<List<LogEntry>>> answers = CommandAnswer.ofAll(hosts, width, host -> entries(host, request));
+        List<LogEntry> all = CommandAnswer.values(answers).stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(LogEntry::time))
+                .toList();
+        line.print(result.apply(all));
+        CommandAnswer.requireAll(answers, line::note);
+    }
+
+    private List<LogEntry> entries(SshSettings host, Request request) throws InterruptedException {
+        CommandResult result = connections.host(host).run(request.command());
+        Optional<JournalAccess> access = JournalAccess.of(result.errorText());
+        access.ifPresent(found -> found.require(host.name()));
+        if (!result.succeeded()) {
+            String said = access.map(JournalAccess::rest).orElseGet(result::errorText);
+            throw OperatorException.of(
+                    ExitCode.ERROR, "cannot read the journal of %s: %s".formatted(host.name(), said.strip()));
+        }
+        List<LogEntry> entries = LogEntry.all(host.name(), result.text().lines().toList());
+        if (entries.isEmpty()) {
+            boolean known = access.filter(JournalAccess::knowsUnit).isPresent();
+            line.note(nothing(host.name(), request.unit(), known));
+        }
+        return entries;
+    }
+
+    private static String nothing(String host, String unit, boolean known) {
+        return known
+                ? "%s: the journal has no such entries of %s".formatted(host, unit)
+                : "%s: the journal has no entries of %s, and systemd does not know that unit".formatted(host, unit);
+    }
+
+    /** Follows the journals until interrupted, or until every host has failed. */
+    void follow(Request request, int width) throws InterruptedException {
+        JournalMerger merging = new JournalMerger(entries -> line.print(new LogsView(entries, nameWidth())));
+        int all = Math.max(width, hosts.size());
+        List<CommandAnswer<Integer>> answers = merging.during(() -> CommandAnswer.ofAll(
+                hosts, all, host -> new JournalFollower(connections.host(host), request, merging, line::note).run()));
+        CommandAnswer.requireAll(answers, line::note);
+    }
+
+    /** The entries without explanations. */
+    View plain(List<LogEntry> entries) {
+        return new LogsView(entries, nameWidth());
+    }
+
+    private int nameWidth() {
+        return hosts.stream().mapToInt(host -> host.name().length()).max().orElse(0);
+    }
+}

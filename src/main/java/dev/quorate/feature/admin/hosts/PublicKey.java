@@ -1,0 +1,76 @@
+package dev.quorate.feature.admin.hosts;
+
+import dev.quorate.base.environment.SmallFile;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A public key as in {@code authorized_keys}.
+ *
+ * @param text type, key and comment, in one line
+ */
+record PublicKey(Path file, String text) {
+
+    private static final List<String> USUAL = List.of("id_ed25519.pub", "id_ecdsa.pub", "id_rsa.pub");
+    private static final Pattern FORM = Pattern.compile("(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/=]{16,}( [^\\n]*)?");
+
+    /**
+     * @param named the file of the public key, or of the private key next to it; empty for the first default file
+     * @param home the operator's home directory
+     */
+    static PublicKey find(Optional<Path> named, Path home) {
+        Path file = named.map(PublicKey::meant)
+                .orElseGet(() -> USUAL.stream()
+                        .map(name -> home.resolve(".ssh").resolve(name))
+                        .filter(Files::isReadable)
+                        .findFirst()
+                        .orElseThrow(PublicKey::none));
+        String text = text(file).strip();
+        if (FORM.matcher(text).matches()) {
+            return new PublicKey(file, text);
+        }
+        if (isPrivate(text)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    file + " is a private key, which never leaves this machine",
+                    "name the public one, or create it: ssh-keygen -y -f %1$s >%1$s.pub".formatted(file));
+        }
+        throw OperatorException.of(
+                ExitCode.INVALID_INPUT, file + " is not a public key", "name a file that ends in .pub");
+    }
+
+    /** If the file is a private key, the public key next to it is meant. */
+    private static Path meant(Path file) {
+        Path beside = Path.of(file + ".pub");
+        return Files.isReadable(beside) && isPrivate(text(file)) ? beside : file;
+    }
+
+    private static boolean isPrivate(String text) {
+        return text.contains("PRIVATE KEY-----");
+    }
+
+    private static String text(Path file) {
+        try {
+            return new String(SmallFile.read(file), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw OperatorException.of(
+                    ExitCode.IO,
+                    "cannot read the public key " + file,
+                    "create it from the private one: ssh-keygen -y -f KEY");
+        }
+    }
+
+    private static OperatorException none() {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                "there is no public key in ~/.ssh",
+                "make a pair with: ssh-keygen -t ed25519, or name one with --public-key");
+    }
+}

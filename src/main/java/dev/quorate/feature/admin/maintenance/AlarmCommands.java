@@ -1,0 +1,55 @@
+package dev.quorate.feature.admin.maintenance;
+
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.AlarmList;
+import dev.quorate.adapter.etcd.Maintenance;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.session.Connections;
+import dev.quorate.session.view.HexIds;
+import java.util.List;
+
+/** The commands {@code alarm list} and {@code alarm disarm}. */
+public final class AlarmCommands implements CommandGroup {
+
+    private static final String GROUP = "Health";
+    private static final Alarm EVERY = new Alarm(0, Alarm.Type.NONE);
+
+    private final Connections connections;
+
+    public AlarmCommands(Connections connections) {
+        this.connections = connections;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("alarm list", "Lists the alarms that are raised")
+                        .example("alarm list")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .runs(this::list),
+                CommandSpec.named("alarm disarm", "Disarms all alarms and shows which ones were raised")
+                        .example("alarm disarm")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.WRITES)
+                        .runs(this::disarm));
+    }
+
+    private void list(Invocation line) {
+        line.print(HexIds.beside(AlarmsView.raised(maintenance().alarms()), line.hex()));
+    }
+
+    private void disarm(Invocation line) {
+        AlarmList disarmed = maintenance().disarm(EVERY);
+        line.print(HexIds.beside(AlarmsView.disarmed(disarmed), line.hex()));
+        new DisarmedAlarms(disarmed.alarms(), connections.client()).report(line);
+    }
+
+    private Maintenance maintenance() {
+        return connections.client().maintenance();
+    }
+}

@@ -1,0 +1,63 @@
+package dev.quorate.feature.admin.maintenance;
+
+import dev.quorate.adapter.etcd.Maintenance.DowngradeAction;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.Connections;
+import java.util.List;
+
+/** The commands {@code downgrade validate|enable|cancel}. */
+public final class DowngradeCommands implements CommandGroup {
+
+    private static final String GROUP = "Cluster";
+    private static final Argument<String> TARGET = Argument.required(
+            "version",
+            ValueTypes.TEXT.named("version"),
+            "version to downgrade to, one minor version below, such as 3.5");
+
+    private final Connections connections;
+
+    public DowngradeCommands(Connections connections) {
+        this.connections = connections;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("downgrade validate", "Checks whether the cluster can be downgraded to a version")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .details("""
+                                Needs etcd 3.5 or newer.
+
+                                  downgrade validate 3.5
+                                """)
+                        .arguments(TARGET)
+                        .runs(line -> print(line, DowngradeAction.VALIDATE, line.get(TARGET))),
+                CommandSpec.named("downgrade enable", "Enables a downgrade: members of the older version can join")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.DISRUPTS)
+                        .details("""
+                                Take a snapshot first; then replace the binary of one member after another. Needs etcd 3.5 or newer.
+
+                                  downgrade enable 3.5
+                                """)
+                        .arguments(TARGET)
+                        .runs(line -> print(line, DowngradeAction.ENABLE, line.get(TARGET))),
+                CommandSpec.named("downgrade cancel", "Cancels a downgrade")
+                        .example("downgrade cancel")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.WRITES)
+                        .runs(line -> print(line, DowngradeAction.CANCEL, "")));
+    }
+
+    private void print(Invocation line, DowngradeAction action, String version) {
+        line.print(new DowngradeView(action, connections.client().maintenance().downgrade(action, version)));
+    }
+}

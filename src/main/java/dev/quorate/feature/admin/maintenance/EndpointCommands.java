@@ -1,0 +1,76 @@
+package dev.quorate.feature.admin.maintenance;
+
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.HashKv;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.session.EndpointSurvey;
+import dev.quorate.session.Reply;
+import dev.quorate.session.view.HexIds;
+import java.util.List;
+
+/** The commands {@code endpoint status|health|hashkv}. */
+public final class EndpointCommands implements CommandGroup {
+
+    private static final String GROUP = "Health";
+    private static final Flag<Boolean> CLUSTER =
+            Flag.bool("cluster", "asks all endpoints of the member list instead of the session's");
+    private static final Flag<Long> REVISION =
+            Flag.value("rev", ValueTypes.INT64, 0L, "revision to hash up to; 0 for the newest");
+
+    private final EndpointSurvey survey;
+
+    public EndpointCommands(EndpointSurvey survey) {
+        this.survey = survey;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("endpoint status", "Shows the status of each endpoint")
+                        .example("endpoint status --cluster")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .flags(CLUSTER)
+                        .runs(this::status),
+                CommandSpec.named("endpoint health", "Checks the health of each endpoint")
+                        .example("endpoint health --cluster")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .flags(CLUSTER)
+                        .runs(this::health),
+                CommandSpec.named("endpoint hashkv", "Shows the hash of each endpoint's key history")
+                        .example("endpoint hashkv --cluster")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .flags(CLUSTER, REVISION)
+                        .runs(this::hashKv));
+    }
+
+    private void status(Invocation line) throws InterruptedException {
+        List<Reply<EndpointStatus>> replies = survey.statuses(line.get(CLUSTER));
+        line.print(HexIds.beside(new EndpointStatusView(replies), line.hex()));
+        UnansweredEndpoints.of("status", replies).report(line);
+    }
+
+    private void hashKv(Invocation line) throws InterruptedException {
+        List<Reply<HashKv>> replies = survey.hashes(line.get(CLUSTER), line.get(REVISION));
+        line.print(HexIds.beside(new HashKvView(replies), line.hex()));
+        UnansweredEndpoints.of("hash", replies).report(line);
+    }
+
+    private void health(Invocation line) throws InterruptedException {
+        List<EndpointHealth> checked = survey.ask(survey.endpoints(line.get(CLUSTER)), EndpointHealth::check).stream()
+                .map(EndpointHealth::of)
+                .toList();
+        line.print(new EndpointHealthView(checked));
+        if (line.format() == OutputFormat.SIMPLE) {
+            checked.stream().filter(EndpointHealth::bad).forEach(bad -> line.note(bad.line()));
+        }
+        EndpointHealth.requireAll(checked);
+    }
+}

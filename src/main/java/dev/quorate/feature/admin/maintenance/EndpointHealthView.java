@@ -1,0 +1,73 @@
+package dev.quorate.feature.admin.maintenance;
+
+import dev.quorate.kernel.output.Compat;
+import dev.quorate.kernel.output.GoText;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import java.util.List;
+
+record EndpointHealthView(List<EndpointHealth> checked, Compat compat) implements View {
+
+    EndpointHealthView(List<EndpointHealth> checked) {
+        this(checked, Compat.AUTO);
+    }
+
+    @Override
+    public View as(Compat release) {
+        return new EndpointHealthView(checked, release);
+    }
+
+    @Override
+    public Tree tree() {
+        if (checked.isEmpty() && compat.since(Compat.V3_6)) {
+            return new Tree.Null();
+        }
+        return Tree.array(checked.stream().map(EndpointHealthView::tree).toList());
+    }
+
+    private static Tree tree(EndpointHealth health) {
+        Tree.Builder fields = Tree.fields()
+                .put("endpoint", health.endpoint().text())
+                .put("health", !health.bad())
+                .put("took", health.tookText());
+        if (health.bad()) {
+            fields.put("error", health.error());
+        }
+        return fields.build();
+    }
+
+    @Override
+    public Table table() {
+        return new Table(
+                List.of("endpoint", "health", "took", "error"),
+                checked.stream().map(EndpointHealthView::row).toList());
+    }
+
+    private static List<String> row(EndpointHealth health) {
+        return List.of(health.endpoint().text(), Boolean.toString(!health.bad()), health.tookText(), health.error());
+    }
+
+    @Override
+    public boolean tabular() {
+        return true;
+    }
+
+    /** Writes only the healthy endpoints. As in etcdctl, the others go to standard error. */
+    @Override
+    public void lines(LineSink out) {
+        checked.stream().filter(health -> !health.bad()).forEach(health -> out.line(health.line()));
+    }
+
+    @Override
+    public void fields(LineSink out) {
+        for (EndpointHealth health : checked) {
+            out.line("\"Endpoint\" : " + GoText.quote(health.endpoint().text()));
+            out.line("\"Health\" : " + !health.bad());
+            out.line("\"Took\" : " + health.tookText());
+            out.line("\"Error\" : " + health.error());
+            out.line("");
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package dev.quorate.feature.admin.maintenance;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
+import dev.quorate.adapter.etcd.EndpointStatus.Storage;
+import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Compat;
+import dev.quorate.kernel.output.GoText;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import dev.quorate.session.Reply;
+import dev.quorate.session.view.HeaderView;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * Shows the status of each endpoint as etcdctl does. etcdctl 3.6 added columns. If no release is requested, they are shown
+ * only if all members that respond report their values, because scripts read the lines by position.
+ */
+record EndpointStatusView(List<Reply<EndpointStatus>> replies, Compat compat) implements View {
+
+    /** The columns in the order of {@link #row}, with those that etcdctl 3.6 added marked. */
+    private enum Column {
+        ENDPOINT("endpoint"),
+        ID("ID"),
+        VERSION("version"),
+        STORAGE_VERSION("storage version", true),
+        DB_SIZE("db size"),
+        IN_USE("in use", true),
+        NOT_IN_USE("percentage not in use", true),
+        QUOTA("quota", true),
+        LEADER("is leader"),
+        LEARNER("is learner"),
+        TERM("raft term"),
+        INDEX("raft index"),
+        APPLIED("raft applied index"),
+        ERRORS("errors"),
+        DOWNGRADE_TARGET("downgrade target version", true),
+        DOWNGRADE_ENABLED("downgrade enabled", true);
+
+        private final String title;
+        private final boolean since36;
+
+        Column(String title) {
+            this(title, false);
+        }
+
+        Column(String title, boolean since36) {
+            this.title = title;
+            this.since36 = since36;
+        }
+    }
+
+    EndpointStatusView(List<Reply<EndpointStatus>> replies) {
+        this(replies, Compat.AUTO);
+    }
+
+    @Override
+    public View as(Compat release) {
+        return new EndpointStatusView(replies, release);
+    }
+
+    private <T> List<T> answered(BiFunction<Endpoint, EndpointStatus, T> each) {
+        return replies.stream()
+                .flatMap(reply -> reply.value().map(status -> each.apply(reply.endpoint(), status)).stream())
+                .toList();
+    }
+
+    private boolean showsStorage() {
+        if (compat != Compat.AUTO) {
+            return compat.since(Compat.V3_6);
+        }
+        List<Boolean> known = answered((endpoint, status) -> status.storage().known());
+        return !known.isEmpty() && !known.contains(false);
+    }
+
+    @Override
+    public Tree tree() {
+        List<Tree> answers = answered((endpoint, status) -> Tree.fields()
+                .put("Endpoint", endpoint.text())
+                .put("Status", tree(status))
+                .build());
+        return answers.isEmpty() && compat.since(Compat.V3_6) ? new Tree.Null() : Tree.array(answers);
+    }
+
+    private Tree tree(EndpointStatus status) {
+        Tree.Builder fields = Tree.fields().put("header", HeaderView.tree(status.header()));
+        if (!status.version().isEmpty()) {
+            fields.put("version", status.version());
+        }
+        fields.putUnlessZero("dbSize", status.dbSize())
+                .putUnsignedUnlessZero("leader", status.leader())
+                .putUnsignedUnlessZero("raftIndex", status.raftIndex())
+                .putUnsignedUnlessZero("raftTerm", status.raftTerm())
+                .putUnsignedUnlessZero("raftAppliedIndex", status.raftAppliedIndex())
+                .putUnlessEmpty("errors", status.errors().stream().map(Tree::of).toList())
+                .putUnlessZero("dbSizeInUse", status.dbSizeInUse())
+                .putIfTrue("isLearner", status.learner());
+        if (compat != Compat.V3_5) {
+            putStorage(fields, status.storage());
+        }
+        return fields.build();
+    }
+
+    private static void putStorage(Tree.Builder fields, Storage storage) {
+        if (!storage.version().isEmpty()) {
+            fields.put("storageVersion", storage.version());
+        }
+        fields.putUnlessZero("dbSizeQuota", storage.quota());
+        storage.downgrade().ifPresent(downgrade -> fields.put("downgradeInfo", tree(downgrade)));
+    }
+
+    private static Tree tree(DowngradeInfo downgrade) {
+        Tree.Builder fields = Tree.fields().putIfTrue("enabled", downgrade.enabled());
+        if (!downgrade.target().isEmpty()) {
+            fields.put("targetVersion", downgrade.target());
+        }
+        return fields.build();
+    }
+
+    @Override
+    public Table table() {
+        return new Table(columns().stream().map(column -> column.title).toList(), answered(this::row));
+    }
+
+    private List<Column> columns() {
+        boolean storage = showsStorage();
+        return Arrays.stream(Column.values())
+                .filter(column -> storage || !column.since36)
+                .toList();
+    }
+
+    @Override
+    public boolean tabular() {
+        return true;
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        answered(this::row).forEach(row -> out.line(String.join(", ", row)));
+    }
+
+    private List<String> row(Endpoint endpoint, EndpointStatus status) {
+        List<String> row = new ArrayList<>();
+        for (Column column : columns()) {
+            row.add(cell(column, endpoint, status));
+        }
+        return row;
+    }
+
+    private static String cell(Column column, Endpoint endpoint, EndpointStatus status) {
+        return switch (column) {
+            case ENDPOINT -> endpoint.text();
+            case ID -> Long.toHexString(status.header().memberId());
+            case VERSION -> status.version();
+            case STORAGE_VERSION -> status.storage().version();
+            case DB_SIZE -> ByteSize.text(status.dbSize());
+            case IN_USE -> ByteSize.text(status.dbSizeInUse());
+            case NOT_IN_USE -> notInUse(status);
+            case QUOTA -> ByteSize.text(status.storage().quota());
+            case LEADER -> Boolean.toString(status.leader() == status.header().memberId());
+            case LEARNER -> Boolean.toString(status.learner());
+            case TERM -> Long.toUnsignedString(status.raftTerm());
+            case INDEX -> Long.toUnsignedString(status.raftIndex());
+            case APPLIED -> Long.toUnsignedString(status.raftAppliedIndex());
+            case ERRORS -> String.join(", ", status.errors());
+            case DOWNGRADE_TARGET -> downgrade(status).target();
+            case DOWNGRADE_ENABLED -> Boolean.toString(downgrade(status).enabled());
+        };
+    }
+
+    /** As a whole percentage, rounded as in etcdctl. */
+    private static String notInUse(EndpointStatus status) {
+        return status.dbSize() == 0 ? "0%" : 100 - status.dbSizeInUse() * 100 / status.dbSize() + "%";
+    }
+
+    private static DowngradeInfo downgrade(EndpointStatus status) {
+        Optional<DowngradeInfo> downgrade = status.storage().downgrade();
+        return downgrade.orElse(DowngradeInfo.OFF);
+    }
+
+    @Override
+    public void fields(LineSink out) {
+        for (Reply<EndpointStatus> reply : replies) {
+            reply.value().ifPresent(status -> fields(reply.endpoint(), status, out));
+        }
+    }
+
+    private void fields(Endpoint endpoint, EndpointStatus status, LineSink out) {
+        boolean storage = showsStorage();
+        HeaderView.fields(status.header(), out);
+        out.line("\"Version\" : " + GoText.quote(status.version()));
+        if (storage) {
+            out.line("\"StorageVersion\" : " + GoText.quote(status.storage().version()));
+        }
+        out.line("\"DBSize\" : " + status.dbSize());
+        if (storage) {
+            out.line("\"DBSizeInUse\" : " + status.dbSizeInUse());
+            out.line("\"DBSizeQuota\" : " + status.storage().quota());
+        }
+        out.line("\"Leader\" : " + Long.toUnsignedString(status.leader()));
+        out.line("\"IsLearner\" : " + status.learner());
+        out.line("\"RaftIndex\" : " + Long.toUnsignedString(status.raftIndex()));
+        if (!storage) {
+            out.line("\"RaftTerm\" : " + Long.toUnsignedString(status.raftTerm()));
+        }
+        out.line("\"RaftAppliedIndex\" : " + Long.toUnsignedString(status.raftAppliedIndex()));
+        out.line("\"Errors\" : [" + String.join(" ", status.errors()) + "]");
+        out.line("\"Endpoint\" : " + GoText.quote(endpoint.text()));
+        if (storage) {
+            out.line("\"DowngradeTargetVersion\" : "
+                    + GoText.quote(downgrade(status).target()));
+            out.line("\"DowngradeEnabled\" : " + downgrade(status).enabled());
+        }
+        out.line("");
+    }
+}

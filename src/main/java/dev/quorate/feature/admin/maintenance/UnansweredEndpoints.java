@@ -1,0 +1,41 @@
+package dev.quorate.feature.admin.maintenance;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.session.Reply;
+import java.util.List;
+
+/** The endpoints that did not answer a query. */
+record UnansweredEndpoints(String question, int asked, List<? extends Reply<?>> failed) {
+
+    static UnansweredEndpoints of(String question, List<? extends Reply<?>> replies) {
+        return new UnansweredEndpoints(
+                question,
+                replies.size(),
+                replies.stream().filter(reply -> reply.failure().isPresent()).toList());
+    }
+
+    /**
+     * Reports each failure, and throws if there is one. If no endpoint answered, the exception has the first failure itself.
+     */
+    void report(Invocation line) {
+        for (Reply<?> reply : failed) {
+            reply.failure()
+                    .ifPresent(failure -> line.note("Failed to get the " + question + " of endpoint " + reply.endpoint()
+                            + " (" + failure.what() + ")"));
+        }
+        if (failed.isEmpty()) {
+            return;
+        }
+        if (failed.size() == asked) {
+            failed.getFirst().failure().ifPresent(failure -> {
+                throw new OperatorException(failure);
+            });
+        }
+        throw OperatorException.of(
+                ExitCode.ERROR,
+                failed.size() + " of " + asked + " endpoints did not report their " + question,
+                "status shows the whole cluster, whether there is a quorum and what to do next");
+    }
+}

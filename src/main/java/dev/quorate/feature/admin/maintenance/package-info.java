@@ -1,0 +1,14 @@
+/**
+ * Commands that query members one by one, and commands for alarms and downgrades: {@code endpoint status|health|hashkv},
+ * {@code alarm list|disarm}, {@code downgrade …}, with etcdctl's output.
+ *
+ * <p>All endpoints are queried at the same time, while etcdctl queries one after another. The results are printed in the
+ * order of the endpoints. An endpoint that does not respond affects only its own row and the exit status.
+ * {@code endpoint health} keeps this order too, although etcdctl prints the first response first.
+ *
+ * <p>The package may use {@code session}, {@code etcd}, {@code command}, {@code output}, {@code time} and {@code failure}.
+ */
+@NullMarked
+package dev.quorate.feature.admin.maintenance;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,39 @@
+package dev.quorate.feature.admin.member;
+
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.session.Connections;
+import java.util.List;
+
+/** The command {@code move-leader}. */
+public final class LeaderCommands implements CommandGroup {
+
+    private static final Argument<String> NEXT =
+            Argument.required("member", MemberCommands.MEMBER, "name or id of the new leader");
+
+    private final MemberFinder finder;
+    private final LeaderMove move;
+
+    public LeaderCommands(Connections connections) {
+        this.finder = new MemberFinder(connections);
+        this.move = new LeaderMove(connections);
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("move-leader", "Transfers leadership to another member")
+                .example("move-leader etcd2")
+                .group("Membership")
+                .answeredByMembers()
+                .effect(Effect.DISRUPTS)
+                .arguments(NEXT)
+                .runs(this::move));
+    }
+
+    private void move(Invocation line) throws InterruptedException {
+        line.print(move.to(finder.find(line.get(NEXT))));
+    }
+}

@@ -1,0 +1,50 @@
+package dev.quorate.feature.admin.member;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.session.Connections;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.ProbeTimeouts;
+
+/**
+ * Transfers leadership to another member. Only the leader can do this, so it is found first, whatever endpoints the session
+ * has.
+ */
+final class LeaderMove {
+
+    private final Connections connections;
+
+    LeaderMove(Connections connections) {
+        this.connections = connections;
+    }
+
+    LeaderMovedView to(long target) throws InterruptedException {
+        EtcdClient client = connections.client();
+        MemberState leader = leader(ClusterProbe.look(client, ProbeTimeouts.PATIENT));
+        Endpoint endpoint = leader.endpoint().orElseThrow(LeaderMove::noLeader);
+        ResponseHeader header = client.maintenance().moveLeader(endpoint, target);
+        return new LeaderMovedView(leader.member().id(), target, header);
+    }
+
+    private static MemberState leader(ProbeResult look) {
+        return switch (look) {
+            case ClusterState state ->
+                state.leader()
+                        .filter(MemberState::healthy)
+                        .orElseThrow(() ->
+                                state.refusal().map(OperatorException::new).orElseGet(LeaderMove::noLeader));
+            case ProbeResult.Nothing nothing -> throw noLeader();
+        };
+    }
+
+    private static OperatorException noLeader() {
+        return OperatorException.of(
+                ExitCode.BAD_ARGUMENTS, "no leader answers", "status shows the members and whether there is a quorum");
+    }
+}

@@ -1,0 +1,134 @@
+package dev.quorate.feature.admin.member;
+
+import dev.quorate.adapter.etcd.Membership;
+import dev.quorate.adapter.etcd.PeerUrls;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.Connections;
+import dev.quorate.session.view.HexIds;
+import java.util.List;
+
+/** The commands {@code member …}. */
+public final class MemberCommands implements CommandGroup {
+
+    private static final String GROUP = "Membership";
+
+    /** How consistent the member list must be. */
+    enum Consistency {
+        /** Linearizable: confirmed by a quorum. */
+        L,
+        /** Serializable: from the member that responds, and possibly outdated. */
+        S
+    }
+
+    private static final Flag<Consistency> CONSISTENCY = Flag.value(
+            "consistency",
+            ValueTypes.choice(Consistency.class),
+            Consistency.L,
+            "linearizable (l), or serializable (s), which works without a quorum");
+    static final ValueType<String> MEMBER = ValueTypes.TEXT.named("member").completing(CompletionKind.MEMBER);
+    private static final Argument<String> WHICH = Argument.required("member", MEMBER, "name or id of the member");
+    private static final Argument<String> NEW_NAME =
+            Argument.required("memberName", ValueTypes.TEXT.named("name"), "name of the new member");
+    private static final Flag<String> PEER_URLS =
+            Flag.value("peer-urls", ValueTypes.ENDPOINTS.named("urls"), "", "comma-separated peer URLs of the member");
+    private static final Flag<Boolean> LEARNER = Flag.bool("learner", "adds it without a vote until it is promoted");
+
+    private final Connections connections;
+    private final MemberFinder finder;
+    private final VoteGuard guard;
+
+    public MemberCommands(Connections connections) {
+        this.connections = connections;
+        this.finder = new MemberFinder(connections);
+        this.guard = new VoteGuard(connections);
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("member list", "Lists the members of the cluster")
+                        .example("member list -w table")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .flags(CONSISTENCY)
+                        .runs(this::list),
+                CommandSpec.named("member add", "Adds a member; it counts for the quorum even before it has started")
+                        .example("member add etcd4 --peer-urls https://10.0.0.4:2380 --learner")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.WRITES)
+                        .details("A learner (--learner) has no vote until member promote: the safer way to grow.")
+                        .arguments(NEW_NAME)
+                        .flags(PEER_URLS, LEARNER)
+                        .runs(this::add),
+                CommandSpec.named("member remove", "Removes a member permanently")
+                        .example("member remove etcd3")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.DESTROYS)
+                        .arguments(WHICH)
+                        .runs(this::remove),
+                CommandSpec.named("member update", "Changes the peer URLs of a member")
+                        .example("member update etcd3 --peer-urls https://10.0.0.9:2380")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.DESTROYS)
+                        .arguments(WHICH)
+                        .flags(PEER_URLS)
+                        .runs(this::update),
+                CommandSpec.named("member promote", "Promotes a learner to a voting member")
+                        .example("member promote etcd4")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.WRITES)
+                        .arguments(WHICH)
+                        .runs(this::promote));
+    }
+
+    private void list(Invocation line) {
+        boolean linearizable = line.get(CONSISTENCY) == Consistency.L;
+        line.print(new MemberListView(membership().list(linearizable), line.hex()));
+    }
+
+    private void add(Invocation line) throws InterruptedException {
+        PeerUrls urls = PeerUrls.parse(line.get(PEER_URLS));
+        boolean learner = line.get(LEARNER);
+        guard.beforeAdding(line, line.get(NEW_NAME), learner, urls);
+        var added = new MemberAddedView(membership().add(urls, learner), line.get(NEW_NAME), line.get(PEER_URLS));
+        line.print(HexIds.ofMembers(added, line.hex()));
+    }
+
+    private void remove(Invocation line) throws InterruptedException {
+        long target = finder.find(line.get(WHICH));
+        Membership staying = guard.beforeRemoving(line, target).membership();
+        line.print(HexIds.ofMembers(MembershipChangeView.removed(target, staying.remove(target)), line.hex()));
+    }
+
+    private void update(Invocation line) throws InterruptedException {
+        PeerUrls urls = PeerUrls.parse(line.get(PEER_URLS));
+        long target = finder.find(line.get(WHICH));
+        guard.beforeUpdating(line, target, urls);
+        var updated = MembershipChangeView.updated(target, membership().update(target, urls));
+        line.print(HexIds.ofMembers(updated, line.hex()));
+    }
+
+    private void promote(Invocation line) throws InterruptedException {
+        long target = finder.find(line.get(WHICH));
+        line.print(HexIds.ofMembers(
+                MembershipChangeView.promoted(
+                        target, guard.forPromotion(line).membership().promote(target)),
+                line.hex()));
+    }
+
+    private Membership membership() {
+        return connections.client().membership();
+    }
+}

@@ -1,0 +1,19 @@
+package dev.quorate.feature.admin.member;
+
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.feature.Feature;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.CommandGroup;
+import java.util.List;
+
+/** Commands for the members of a cluster and its leader. */
+public record MemberFeature(SharedServices shared, SnapshotTaker snapshots) implements Feature {
+
+    @Override
+    public List<CommandGroup> commands() {
+        return List.of(
+                new MemberCommands(shared.connections()),
+                new LeaderCommands(shared.connections()),
+                new ReplaceCommands(shared.memberChanges(snapshots)));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.quorate.feature.admin.member;
+
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.runner.MemberChanges;
+import dev.quorate.change.stages.ReplaceMember;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code member replace}. */
+public record ReplaceCommands(MemberChanges changes) implements CommandGroup {
+
+    private static final Flag<Optional<String>> HOST =
+            Flag.optional("host", ValueTypes.TEXT.named("address"), "address of the new host (default: the same host)");
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                changes.command("member replace", "Replaces a member whose disk or host is lost", Effect.DESTROYS)
+                        .details("""
+                            Saves a snapshot, removes the member, moves what is left of its data aside, and lets it join again as a learner that \
+                            copies the data of the others and then gets its vote. With --host it joins on another host, and the \
+                            cluster file follows; the old host may be gone for good. If it is interrupted, run it again.
+
+                              member replace etcd2
+                              member replace etcd2 --host 10.0.0.9\
+                            """)
+                        .arguments(MemberChanges.MEMBER, ClusterChoice.NAME)
+                        .flags(HOST, MemberChanges.PARK, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                        .runs(this::replace));
+    }
+
+    private void replace(Invocation line) throws Exception {
+        KnownCluster cluster = changes.choice().cluster(line);
+        NodeSpec old = cluster.member(line.get(MemberChanges.MEMBER));
+        KnownCluster changed = line.get(HOST)
+                .map(host -> cluster.with(text -> text.withAddress(old.name(), host)))
+                .orElse(cluster);
+        ReplaceMember replacement = new ReplaceMember(
+                "member replace", old, changed.member(old.name()), changes.options(line), changes.snapshots());
+        changes.operations().get().run(line, changed, replacement);
+        if (line.given(HOST) || changed.home().isAdopted()) {
+            changes.updateConnection(line, changed);
+        }
+    }
+}

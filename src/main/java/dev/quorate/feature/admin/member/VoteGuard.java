@@ -1,0 +1,185 @@
+package dev.quorate.feature.admin.member;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.PeerUrls;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.session.Connections;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.ProbeTimeouts;
+import java.util.Optional;
+
+/**
+ * Shows the operator how a membership change affects the quorum, and asks for confirmation at a terminal. Scripts get the
+ * behaviour of etcdctl and the checks of etcd itself, plus the checks here that etcd lacks.
+ */
+final class VoteGuard {
+
+    private final Connections connections;
+
+    VoteGuard(Connections connections) {
+        this.connections = connections;
+    }
+
+    /** Checks the quorum, because a new voter counts from the moment it is added, whether it ever starts or not. */
+    void beforeAdding(Invocation line, String name, boolean learner, PeerUrls urls) throws InterruptedException {
+        Optional<ClusterState> state = looked();
+        state.ifPresent(seen -> refuseTaken(urls, seen, 0));
+        if (state.isEmpty() || learner || !line.interactive()) {
+            return;
+        }
+        Quorum now = state.get().votes();
+        Quorum after = now.afterAddingVoter();
+        if (now.survives(after)) {
+            line.note(counted(now, after));
+            return;
+        }
+        String consequence = counted(now, after) + ": nothing can be written until " + name
+                + " has started; --learner adds it without a vote";
+        new Confirmation(line).of(new Risk.Loss(consequence, name));
+    }
+
+    /**
+     * Checks the quorum, because a member that cannot be reached at its new URL is lost to the others. Changes that etcd
+     * would accept although they harm other members or the votes are rejected, also in scripts.
+     */
+    void beforeUpdating(Invocation line, long id, PeerUrls urls) throws InterruptedException {
+        Optional<ClusterState> state = looked();
+        Optional<MemberState> moving = member(state, id);
+        if (state.isEmpty() || moving.isEmpty()) {
+            return;
+        }
+        refuseTaken(urls, state.get(), id);
+        refuseForgottenLearner(moving.get(), state.get());
+        if (!line.interactive() || urls.list().equals(moving.get().member().peerUrls())) {
+            return;
+        }
+        Quorum now = state.get().votes();
+        Quorum after = moving.get().votes() && moving.get().healthy() ? now.afterStopping() : now;
+        String consequence = "the others will connect to %s at %s; votes now: %s; until it answers there: %s"
+                .formatted(moving.get().name(), String.join(",", urls.list()), counted(now), counted(after));
+        new Confirmation(line).of(new Risk.Loss(consequence, moving.get().name()));
+    }
+
+    private static void refuseForgottenLearner(MemberState moving, ClusterState state) {
+        if (moving.votes() || !LearnerPromotion.possibleIn(state)) {
+            return;
+        }
+        String name = moving.name();
+        String promotes = LearnerPromotion.versions(state).isEmpty()
+                ? "no member reported its version: etcd before 3.5.31 and 3.6.12 would make it a voter"
+                : "this etcd would make it a voter with its URLs changed (fixed in 3.5.31 and 3.6.12)";
+        throw OperatorException.of(
+                ExitCode.BAD_FEATURE,
+                name + " is a learner, and " + promotes + "; nothing was sent",
+                "remove it and add it at its new URL: member remove " + name + ", then member add NAME --learner");
+    }
+
+    /**
+     * Rejects URLs that another member has. etcd only compares their text, and so accepts {@code http} and {@code https}
+     * with the same port.
+     */
+    private static void refuseTaken(PeerUrls urls, ClusterState state, long id) {
+        for (MemberState other : state.members()) {
+            Optional<String> taken =
+                    urls.sharedWith(other.member()).filter(url -> other.member().id() != id);
+            if (taken.isPresent()) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "%s is already the peer URL of %s; nothing was sent".formatted(taken.get(), other.name()),
+                        "member list shows the peer URLs of all members");
+            }
+        }
+    }
+
+    /**
+     * Shows the votes that remain, and returns the client to send the removal with. That is one of a member that stays, if
+     * there is a choice: a member that removes itself may stop before it answers.
+     */
+    EtcdClient beforeRemoving(Invocation line, long id) throws InterruptedException {
+        EtcdClient client = connections.client();
+        Optional<ClusterState> state = lookedIfUseful(line);
+        Optional<MemberState> leaving = member(state, id);
+        if (state.isEmpty() || leaving.isEmpty()) {
+            return client;
+        }
+        if (line.interactive()) {
+            confirmRemoval(line, leaving.get(), state.get().votes());
+        }
+        return state.get().members().stream()
+                .filter(other -> other.member().id() != id && other.votes() && other.healthy())
+                .flatMap(other -> other.endpoint().stream())
+                .filter(client.endpoints()::contains)
+                .findFirst()
+                .map(client::at)
+                .orElse(client);
+    }
+
+    /**
+     * The client to send a promotion with: that of the leader, if there is a choice. With authentication, a follower may forward
+     * the request without its user, so that it times out.
+     */
+    EtcdClient forPromotion(Invocation line) throws InterruptedException {
+        EtcdClient client = connections.client();
+        return lookedIfUseful(line)
+                .flatMap(ClusterState::leader)
+                .filter(MemberState::healthy)
+                .flatMap(MemberState::endpoint)
+                .map(client::at)
+                .orElse(client);
+    }
+
+    /** A script with one endpoint talks only to that, as with etcdctl. */
+    private Optional<ClusterState> lookedIfUseful(Invocation line) throws InterruptedException {
+        return line.interactive() || connections.client().endpoints().size() > 1 ? looked() : Optional.empty();
+    }
+
+    private static void confirmRemoval(Invocation line, MemberState leaving, Quorum now) throws InterruptedException {
+        Quorum after = without(leaving, now);
+        if (after.voters() == 0) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    leaving.name() + " is the only voting member; nothing was sent",
+                    "to remove the whole cluster, run: cluster down");
+        }
+        String consequence = leaving.name() + " leaves the cluster for good; " + counted(now, after);
+        new Confirmation(line).of(new Risk.Loss(consequence, leaving.name()));
+    }
+
+    private static Optional<MemberState> member(Optional<ClusterState> state, long id) {
+        return state.stream()
+                .flatMap(seen -> seen.members().stream())
+                .filter(member -> member.member().id() == id)
+                .findFirst();
+    }
+
+    private static Quorum without(MemberState leaving, Quorum now) {
+        if (!leaving.votes()) {
+            return now;
+        }
+        return leaving.healthy() ? now.afterRemovingHealthy() : now.afterRemovingUnhealthy();
+    }
+
+    private static String counted(Quorum now, Quorum after) {
+        return "votes now: " + counted(now) + "; then: " + counted(after);
+    }
+
+    private static String counted(Quorum votes) {
+        String room = votes.present() ? ", " + votes.tolerance() + " may fail" : ", NO QUORUM";
+        return votes.healthy() + " of " + votes.voters() + " healthy, " + votes.needed() + " needed" + room;
+    }
+
+    private Optional<ClusterState> looked() throws InterruptedException {
+        if (ClusterProbe.look(connections.client(), ProbeTimeouts.PATIENT) instanceof ClusterState state
+                && state.refusal().isEmpty()) {
+            return Optional.of(state);
+        }
+        return Optional.empty();
+    }
+}

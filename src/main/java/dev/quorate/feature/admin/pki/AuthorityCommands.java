@@ -1,0 +1,228 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.AlternativeName;
+import dev.quorate.adapter.x509.AuthorityRequest;
+import dev.quorate.adapter.x509.CertificateAuthority;
+import dev.quorate.adapter.x509.KeyType;
+import dev.quorate.adapter.x509.Passphrase;
+import dev.quorate.adapter.x509.RevocationReason;
+import dev.quorate.adapter.x509.Subject;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.pki.StoreRevocations;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import dev.quorate.session.passphrase.Passphrases;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Commands on the certificate authority: {@code pki init}, {@code unlock}, {@code lock}, {@code revoke} and {@code crl}. */
+final class AuthorityCommands implements CommandGroup {
+
+    private static final Flag<Optional<Subject>> SUBJECT =
+            Flag.optional("subject", PkiValues.SUBJECT, "such as /C=CA/O=etcd/CN=etcd CA (default: CN=etcd CA)");
+    private static final Flag<KeyType> KEY_TYPE =
+            Flag.value("key-type", PkiValues.KEY_TYPE, KeyType.EC_P256, "type of the key");
+    private static final Flag<Duration> DAYS =
+            Flag.value("days", PkiValues.PERIOD, AuthorityRequest.TEN_YEARS, "validity, such as 7305, 7305d or 43800h");
+    private static final Flag<PkiValues.PathLength> PATH_LENGTH = Flag.value(
+            "path-length",
+            PkiValues.PATH_LENGTH,
+            new PkiValues.PathLength(OptionalInt.of(0)),
+            "number of CAs allowed below it (path length), or any");
+    private static final Flag<List<AlternativeName>> NAMES =
+            Flag.list("san", PkiValues.NAME, "names in the CA's own certificate (not needed)");
+    private static final Flag<Optional<Path>> FROM =
+            Flag.optional("from", PkiValues.FILE, "takes subject and key type from a cfssl or openssl request file");
+    private static final Flag<Boolean> ENCRYPT =
+            Flag.bool("encrypt", "encrypts the key with a passphrase, which is asked for unless given");
+    private static final Flag<String> CERTIFICATE_FILE =
+            Flag.value("certificate-file", ValueTypes.TEXT, "ca.crt", "name of the certificate's file");
+    private static final Flag<String> KEY_FILE =
+            Flag.value("key-file", ValueTypes.TEXT, "ca.key", "name of the key's file");
+    private static final Flag<Boolean> REPLACE =
+            Flag.bool("replace", "replaces the existing CA; the old one is moved aside");
+    private static final Flag<Duration> FOR = Flag.value(
+            "for", ValueTypes.DURATION, Duration.ofMinutes(15), "how long this console keeps the key unlocked");
+    private static final Argument<String> CERTIFICATE =
+            Argument.required("name", PkiValues.CERTIFICATE, "the certificate in the PKI");
+    private static final Flag<RevocationReason> REASON = Flag.value(
+            "reason",
+            ValueTypes.choice(RevocationReason.class),
+            RevocationReason.UNSPECIFIED,
+            "reason for the revocation");
+    private static final Flag<Duration> LIST_DAYS =
+            Flag.value("list-days", PkiValues.PERIOD, Duration.ofDays(365), "validity of the list");
+
+    private static final String INIT_DETAILS = """
+        The CA's key stays in the PKI folder, readable only by you; --encrypt protects it with a passphrase.
+        Settings not given here come from the cluster file, if there is one.
+
+          pki init --subject "/O=Example/CN=etcd CA" --key-type ec-p384 --days 7305 --encrypt
+        """;
+
+    private final Stores stores;
+    private final Passphrases passphrases;
+
+    AuthorityCommands(Stores stores, Passphrases passphrases) {
+        this.stores = stores;
+        this.passphrases = passphrases;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(init(), unlock(), lock(), revoke(), revocationList());
+    }
+
+    private CommandSpec init() {
+        return CommandSpec.named("pki init", "Creates a certificate authority (CA)")
+                .group(CertificateCommands.GROUP)
+                .longRunning()
+                .details(INIT_DETAILS)
+                .effect(Effect.WRITES)
+                .flags(PkiFlags.DIRECTORY, PkiFlags.CLUSTER_FILE, SUBJECT, KEY_TYPE, DAYS, PATH_LENGTH, NAMES, FROM)
+                .flags(PkiFlags.REVOCATION_URLS, PkiFlags.ISSUER_URLS, PkiFlags.RESPONDER_URLS, PkiFlags.DIGEST)
+                .flags(ENCRYPT, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                .flags(CERTIFICATE_FILE, KEY_FILE, REPLACE)
+                .runs(this::init);
+    }
+
+    private void init(Invocation line) {
+        PkiStore store = stores.of(line);
+        NewAuthority wanted = new NewAuthority(line, inFile(line).orElse(NewAuthority.USUAL));
+        wanted.requireRoom(store, line.get(REPLACE));
+        if (line.dryRun()) {
+            line.print(wanted.preview(store));
+            return;
+        }
+        Optional<Passphrase> passphrase =
+                wanted.encrypted() ? Optional.of(passphrases.chosen(line, "the CA's key")) : Optional.empty();
+        CertificateAuthority made = store.createAuthority(wanted.request(), wanted.files(), passphrase);
+        wanted.notes().forEach(line::note);
+        line.print(AuthorityViews.of(store, made.certificate()));
+    }
+
+    private Optional<AuthorityRequest> inFile(Invocation line) {
+        return stores.clusterSpec(line)
+                .map(spec -> spec.certificates().authority().request());
+    }
+
+    /** The flags of {@code pki init}, for {@link NewAuthority}. */
+    record Flags(
+            Optional<Subject> subject,
+            Optional<KeyType> keyType,
+            Optional<Duration> days,
+            Optional<PkiValues.PathLength> pathLength,
+            List<AlternativeName> names,
+            Optional<Path> from,
+            boolean encrypt,
+            String certificateFile,
+            String keyFile) {
+
+        static Flags of(Invocation line) {
+            return new Flags(
+                    line.get(SUBJECT),
+                    given(line, KEY_TYPE),
+                    given(line, DAYS),
+                    given(line, PATH_LENGTH),
+                    line.get(NAMES),
+                    line.get(FROM),
+                    line.get(ENCRYPT) || line.given(PassphraseFlags.FILE) || line.given(PassphraseFlags.ENVIRONMENT),
+                    line.get(CERTIFICATE_FILE),
+                    line.get(KEY_FILE));
+        }
+
+        private static <T> Optional<T> given(Invocation line, Flag<T> flag) {
+            return line.given(flag) ? Optional.of(line.get(flag)) : Optional.empty();
+        }
+    }
+
+    private CommandSpec unlock() {
+        return CommandSpec.named("pki unlock", "Keeps the CA's key unlocked in this console for a while")
+                .example("pki unlock --for 10m")
+                .group(CertificateCommands.GROUP)
+                .flags(PkiFlags.DIRECTORY, FOR, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                .runs(this::unlock);
+    }
+
+    private void unlock(Invocation line) {
+        PkiStore store = stores.of(line);
+        Path key = store.authorityKeyFile();
+        try (Passphrase passphrase = passphrases.of(line).passphraseFor(key.toString())) {
+            store.authority(what -> passphrase.copy());
+            Instant until = passphrases.keyring().unlock(key, passphrase, line.get(FOR));
+            line.note("the CA's key is unlocked in this console until " + until);
+        }
+    }
+
+    private CommandSpec lock() {
+        return CommandSpec.named("pki lock", "Forgets the CA's passphrase")
+                .example("pki lock")
+                .group(CertificateCommands.GROUP)
+                .flags(PkiFlags.DIRECTORY)
+                .runs(this::lock);
+    }
+
+    private void lock(Invocation line) {
+        boolean was = passphrases.keyring().lock(stores.of(line).authorityKeyFile());
+        line.note(was ? "the CA's key is locked" : "the CA's key was not unlocked");
+    }
+
+    private CommandSpec revoke() {
+        return CommandSpec.named("pki revoke", "Revokes a certificate and writes the revocation list")
+                .example("pki revoke root")
+                .group(CertificateCommands.GROUP)
+                .details("""
+                    etcd reads the revocation list (client-crl-file) at every new connection: copy the new list to each
+                    member. Clients that are already connected stay connected.
+                    Earlier certificates of the same name that have not expired are revoked too.
+                    """)
+                .effect(Effect.DISRUPTS)
+                .arguments(CERTIFICATE)
+                .flags(PkiFlags.DIRECTORY, REASON, LIST_DAYS)
+                .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                .runs(this::revoke);
+    }
+
+    private void revoke(Invocation line) {
+        PkiStore store = stores.of(line);
+        var certificate = store.require(line.get(CERTIFICATE));
+        if (line.dryRun()) {
+            line.note("would revoke " + certificate.name() + ", " + certificate.certificate());
+            return;
+        }
+        CertificateAuthority authority = passphrases.authority(line, store);
+        StoreRevocations.Revoked revoked =
+                new StoreRevocations(store).revoke(authority, certificate, line.get(REASON), line.get(LIST_DAYS));
+        line.note("copy " + revoked.list() + " to each member's client-crl-file");
+        line.print(AuthorityViews.revoked(certificate, revoked));
+    }
+
+    private CommandSpec revocationList() {
+        return CommandSpec.named("pki crl", "Writes the revocation list again, with a later expiry")
+                .example("pki crl")
+                .group(CertificateCommands.GROUP)
+                .effect(Effect.WRITES)
+                .flags(PkiFlags.DIRECTORY, LIST_DAYS)
+                .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                .runs(this::revocationList);
+    }
+
+    private void revocationList(Invocation line) {
+        PkiStore store = stores.of(line);
+        StoreRevocations revocations = new StoreRevocations(store);
+        if (!line.dryRun()) {
+            revocations.refresh(passphrases.authority(line, store), line.get(LIST_DAYS));
+        }
+        line.print(AuthorityViews.list(store, revocations.serials()));
+    }
+}

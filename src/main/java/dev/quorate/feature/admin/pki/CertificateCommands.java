@@ -1,0 +1,170 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.finding.FindingsView;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.pki.StoreRevocations;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import dev.quorate.session.passphrase.Passphrases;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** All {@code pki} commands on certificates. Those that only read certificates are declared here. */
+final class CertificateCommands implements CommandGroup {
+
+    static final String GROUP = "Certificates";
+
+    private static final Flag<Boolean> SERVED =
+            Flag.bool("served", "connects to each member's client and peer port and shows the certificate it serves");
+    private static final Argument<String> SHOWN =
+            Argument.required("file|name", PkiValues.CERTIFICATE, "a certificate's file or its name in the PKI");
+    private static final Argument<Path> CERTIFICATE =
+            Argument.required("certificate", PkiValues.FILE, "the certificate's file");
+    private static final Argument<Optional<Path>> KEY = Argument.optional("key", PkiValues.FILE, "the key's file");
+    private static final Argument<Optional<Path>> CA =
+            Argument.optional("ca", PkiValues.FILE, "the CA's file (default: the PKI's own)");
+    private static final Flag<Optional<CertificateProfile>> PROFILE =
+            Flag.optional("profile", ValueTypes.choice(CertificateProfile.class), "what it is for");
+
+    private static final String LINT_DETAILS = """
+        The matrix has a row for each name or address of a member and a column for each certificate: yes if the
+        certificate has the name, NO if it must have it but does not, no if it lacks it but may not need it. Names
+        come from the cluster file, the members' configurations and the members themselves, or only from the flags.
+
+          pki lint
+          pki lint --config etcd1/etcd.service --config etcd2/etcd.conf.yml
+          pki lint --member etcd1=10.0.0.1,etcd1.example.com
+        """;
+
+    /** Copies the certificates of the current cluster to its hosts, after a renewal if there is one. */
+    @FunctionalInterface
+    interface Installer {
+        void install(Invocation line, Optional<PendingRenewal> renewal) throws Exception;
+    }
+
+    private final Stores stores;
+    private final Passphrases passphrases;
+    private final ServedCertificates served;
+    private final List<CommandGroup> parts;
+
+    CertificateCommands(Stores stores, KnownMembers members, Passphrases passphrases, Installer installer) {
+        this.stores = stores;
+        this.passphrases = passphrases;
+        served = new ServedCertificates(members, stores.clock());
+        parts = List.of(
+                new AuthorityCommands(stores, passphrases),
+                new IssueCommands(stores, passphrases, installer),
+                new PkiExchangeCommands(stores, passphrases));
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        Stream<CommandSpec> own = Stream.of(list(), expiring(), show(), verify(), lint());
+        return Stream.concat(parts.stream().flatMap(part -> part.commands().stream()), own)
+                .toList();
+    }
+
+    private CommandSpec list() {
+        return CommandSpec.named("pki list", "Lists the certificates in the PKI, or those the members serve")
+                .example("pki list")
+                .group(GROUP)
+                .flags(PkiFlags.DIRECTORY, SERVED)
+                .runs(this::list);
+    }
+
+    private void list(Invocation line) throws InterruptedException {
+        if (line.get(SERVED)) {
+            ServedCertificates.Result result = served.look(stores.authorities(line));
+            result.remarks().forEach(line::note);
+            line.print(result.view());
+            return;
+        }
+        line.print(new StoredCertificates(stores.existing(line), stores.clock()).all());
+    }
+
+    private CommandSpec expiring() {
+        return CommandSpec.named("pki expiring", "Lists certificates that expire soon, including the CA's")
+                .example("pki expiring --within 30d")
+                .group(GROUP)
+                .flags(PkiFlags.DIRECTORY, PkiFlags.WITHIN)
+                .runs(this::expiring);
+    }
+
+    private void expiring(Invocation line) {
+        Duration time = line.get(PkiFlags.WITHIN);
+        CertificateListView ending = new StoredCertificates(stores.existing(line), stores.clock()).endingWithin(time);
+        if (ending.rows().isEmpty()) {
+            line.note("no certificate expires within " + DurationText.text(time));
+        }
+        line.print(ending);
+    }
+
+    private CommandSpec show() {
+        return CommandSpec.named("pki show", "Shows the contents of a certificate")
+                .example("pki show root")
+                .group(GROUP)
+                .arguments(SHOWN)
+                .flags(PkiFlags.DIRECTORY)
+                .runs(this::show);
+    }
+
+    private void show(Invocation line) {
+        GivenCertificateFile file = GivenCertificateFile.named(line.get(SHOWN), () -> stores.of(line));
+        line.print(CertificateDetails.of(file, stores.clock().instant()));
+    }
+
+    private CommandSpec verify() {
+        return CommandSpec.named("pki verify", "Checks a certificate against its key and its CA")
+                .example("pki verify root.crt root.key ca.crt")
+                .group(GROUP)
+                .arguments(CERTIFICATE, KEY, CA)
+                .flags(PkiFlags.DIRECTORY, PROFILE, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                .runs(this::verify);
+    }
+
+    private void verify(Invocation line) {
+        Verification verification = new Verification(stores.clock().instant(), passphrases.of(line));
+        FindingsView findings =
+                verification.of(line.get(CERTIFICATE), line.get(KEY), () -> trusted(line), line.get(PROFILE));
+        line.print(findings);
+        findings.requireNoBlocker();
+    }
+
+    /** The given CA, or else the PKI's own CA with the certificates it revoked. */
+    private Verification.Trusted trusted(Invocation line) {
+        if (line.get(CA).isPresent()) {
+            return new Verification.Trusted(line.get(CA).get(), Set.of());
+        }
+        PkiStore store = stores.of(line);
+        return new Verification.Trusted(store.authorityFile(), new StoreRevocations(store).serials());
+    }
+
+    private CommandSpec lint() {
+        return CommandSpec.named(
+                        "pki lint", "Checks names, usages, keys, dates and file modes, and shows how to fix them")
+                .group(GROUP)
+                .details(LINT_DETAILS)
+                .flags(PkiFlags.DIRECTORY, PkiFlags.CLUSTER_FILE)
+                .flags(LintFlags.MEMBERS, LintFlags.CONFIGURATIONS, LintFlags.ETCD_VERSION, LintFlags.OFFLINE)
+                .runs(this::lint);
+    }
+
+    private void lint(Invocation line) {
+        PkiStore store = stores.of(line);
+        TargetSources.Learned learned = TargetSources.learn(line, served.members(), stores);
+        LintView result = new Lint(store, stores.clock().instant()).check(learned);
+        line.print(result);
+        result.findings().requireNoBlocker();
+    }
+}

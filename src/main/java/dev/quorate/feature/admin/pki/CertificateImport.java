@@ -1,0 +1,141 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.adapter.x509.CertificateChecks;
+import dev.quorate.adapter.x509.IssuedCertificate;
+import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.adapter.x509.foreign.SigningPolicy;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.kernel.output.View;
+import dev.quorate.model.pki.AuthorityFiles;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.pki.StoreImports;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Imports what another program made: an authority if the certificate is a CA's, otherwise a leaf. */
+final class CertificateImport {
+
+    private final PkiStore store;
+    private final StoreImports imports;
+    private final PassphraseSource passphrases;
+    private final Clock clock;
+
+    CertificateImport(PkiStore store, PassphraseSource passphrases, Clock clock) {
+        this.store = store;
+        this.imports = new StoreImports(store);
+        this.passphrases = passphrases;
+        this.clock = clock;
+    }
+
+    View preview(Values line) {
+        Found found = find(line);
+        List<PropertiesView.Property> properties = new ArrayList<>();
+        for (Path file : found.certificates()) {
+            Certificate certificate = PemFiles.certificates(file).getFirst();
+            if (certificate.isAuthority()) {
+                requireRoom(certificate, line.get(PkiExchangeCommands.REPLACE));
+            }
+            properties.add(new PropertiesView.Property(
+                    "would import", certificate.subject().toString()));
+            properties.add(new PropertiesView.Property("as", certificate.isAuthority() ? "the CA" : "a certificate"));
+        }
+        properties.add(new PropertiesView.Property("into", store.directory().toString()));
+        return PropertiesView.of(properties.toArray(PropertiesView.Property[]::new));
+    }
+
+    /** Mistakes in a signing policy that do not make it unreadable. */
+    private static List<String> policyMistakes(Optional<Path> policy) {
+        return policy.map(file -> SigningPolicy.read(file).mistakes()).orElse(List.of());
+    }
+
+    /** Notes for the operator about the certificates to import. None of them prevents the import. */
+    List<String> notes(Values line) {
+        List<String> notes = new ArrayList<>(policyMistakes(line.get(IssueFlags.POLICY)));
+        for (Path file : find(line).certificates()) {
+            List<Certificate> all = PemFiles.certificates(file);
+            Certificate first = all.getFirst();
+            if (all.size() > 1 && first.isAuthority()) {
+                notes.add(file + " has " + all.size() + " certificates: all are kept; the one of " + first.subject()
+                        + " is used to sign");
+            }
+            String trusted = TrustAnchor.of(new CertificateChain(all));
+            if (first.isAuthority() && !first.isSelfIssued()) {
+                notes.add("this CA is an intermediate one: clients must trust " + trusted);
+            }
+            CertificateChecks.of(String.valueOf(file.getFileName()), first, clock.instant()).stream()
+                    .filter(finding -> finding.severity() != Severity.NOTE)
+                    .map(Finding::message)
+                    .forEach(notes::add);
+        }
+        return notes;
+    }
+
+    View run(Values line) {
+        Found found = find(line);
+        Certificate first =
+                PemFiles.certificates(found.certificates().getFirst()).getFirst();
+        if (first.isAuthority()) {
+            requireRoom(first, line.get(PkiExchangeCommands.REPLACE));
+            Certificate authority = imports.authority(found.certificates().getFirst(), found.key(), passphrases);
+            line.get(IssueFlags.POLICY).ifPresent(imports::policy);
+            return AuthorityViews.of(store, authority);
+        }
+        List<IssuedCertificate> imported = found.certificates().stream()
+                .map(file -> imports.certificate(
+                        file,
+                        found.key(),
+                        line.get(PkiExchangeCommands.NAME),
+                        line.get(PkiExchangeCommands.PROFILE),
+                        passphrases))
+                .toList();
+        return new CertificateIssue(store, clock).rows(imported, "imported");
+    }
+
+    /**
+     * Refuses to replace the existing CA unless {@code replace} is set. A certificate with the same key is the same CA, and is
+     * accepted.
+     */
+    private void requireRoom(Certificate authority, boolean replace) {
+        if (!replace && store.hasAuthority() && !store.authorityHasKeyOf(authority)) {
+            throw NewAuthority.taken(store, "--replace takes in " + authority.subject());
+        }
+    }
+
+    /** The files to import: one authority, or one or more certificates. */
+    private record Found(List<Path> certificates, Optional<Path> key) {}
+
+    /**
+     * Finds the files to import. From a folder, these are the certificates that answer requests created here, or else the
+     * authority.
+     */
+    private Found find(Values line) {
+        Path source = line.get(PkiExchangeCommands.CERTIFICATE);
+        Optional<Path> key = line.get(PkiExchangeCommands.KEY);
+        if (!Files.isDirectory(source)) {
+            return new Found(List.of(source), key);
+        }
+        if (key.isPresent() || line.get(PkiExchangeCommands.NAME).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    source + " is a folder: no key or name can be given with it",
+                    "leave them out, or name the certificate's file");
+        }
+        List<Path> answers = imports.answersIn(source);
+        if (!answers.isEmpty()) {
+            return new Found(answers, Optional.empty());
+        }
+        AuthorityFiles authority = AuthorityFiles.find(source);
+        return new Found(List.of(authority.certificate()), authority.key());
+    }
+}

@@ -1,0 +1,31 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.IssuedCertificate;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Sessions;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The names of the certificates in the current cluster's PKI, for completion. */
+public record CertificateNamesFinder(Sessions sessions, QuorateHome home, Clock clock)
+        implements Supplier<List<String>> {
+
+    /** Empty if there is no PKI or it cannot be read: names can be typed without completion. */
+    @Override
+    public List<String> get() {
+        try {
+            return sessions.standing()
+                    .cluster()
+                    .map(cluster -> PkiStore.at(home.cluster(cluster).resolve("pki"), clock))
+                    .map(store -> store.certificates().stream()
+                            .map(IssuedCertificate::name)
+                            .toList())
+                    .orElse(List.of());
+        } catch (OperatorException e) {
+            return List.of();
+        }
+    }
+}

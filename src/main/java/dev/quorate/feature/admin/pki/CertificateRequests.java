@@ -1,0 +1,159 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.AlternativeName;
+import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.adapter.x509.CertificateRequest;
+import dev.quorate.adapter.x509.ExtendedKeyUsage;
+import dev.quorate.adapter.x509.MemberNames;
+import dev.quorate.adapter.x509.foreign.RequestFile;
+import dev.quorate.adapter.x509.foreign.SigningPolicy;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.model.pki.IssueMode;
+import dev.quorate.model.pki.PkiPlan;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The certificates that a command asks for: one by its name, or all of a cluster, given by a mode and its members. */
+final class CertificateRequests {
+
+    private final Values line;
+    private final Optional<SigningPolicy.Profile> policy;
+    private final Optional<RequestFile> file;
+    private final Optional<PkiPlan> ofFile;
+    private final Templates templates;
+
+    /** @param cluster the cluster file, if there is one */
+    CertificateRequests(Values line, PkiStore store, Optional<RequestFile> file, Optional<ClusterSpec> cluster) {
+        this.line = line;
+        this.file = file;
+        this.policy = policy(store);
+        this.ofFile = cluster.map(spec -> new ClusterCertificates(spec).plan());
+        this.templates =
+                new Templates(line, file, policy, ofFile.map(PkiPlan::templates).orElse(Map.of()));
+    }
+
+    /** Whether a cluster file says what to issue. */
+    boolean isPlannedByFile() {
+        return ofFile.isPresent();
+    }
+
+    private Optional<SigningPolicy.Profile> policy(PkiStore store) {
+        Optional<String> profile = line.get(IssueFlags.PROFILE);
+        Path kept = store.directory().resolve(PkiStore.POLICY);
+        Optional<Path> policyFile =
+                line.get(IssueFlags.POLICY).or(() -> Optional.of(kept).filter(Files::exists));
+        if (profile.isEmpty() || policyFile.isEmpty()) {
+            return Optional.empty();
+        }
+        SigningPolicy read = SigningPolicy.read(policyFile.get());
+        boolean ours = PkiValues.role(profile.get()).isPresent() && !line.given(IssueFlags.POLICY);
+        if (ours && !read.profiles().containsKey(profile.get())) {
+            return Optional.empty();
+        }
+        return Optional.of(read.require(profile.get()));
+    }
+
+    /**
+     * A single certificate. It is taken from the cluster file if that has one of this name and the command sets neither
+     * profile nor names.
+     */
+    CertificateRequest one(String name) {
+        if (!line.given(IssueFlags.PROFILE) && !line.given(IssueFlags.NAMES) && ofFile.isPresent()) {
+            Optional<CertificateRequest> planned = planOf(Optional.empty()).requests().stream()
+                    .filter(request -> request.name().equals(name))
+                    .findFirst();
+            if (planned.isPresent()) {
+                return planned.get();
+            }
+        }
+        CertificateProfile profile = profile();
+        List<AlternativeName> names = new ArrayList<>(line.get(IssueFlags.NAMES));
+        if (names.isEmpty()) {
+            file.ifPresent(each -> names.addAll(each.names()));
+        }
+        return templates.of(profile).request(name, profile, names);
+    }
+
+    /** The profile that the command gives. The usages decide for a profile that only the signing policy has. */
+    private CertificateProfile profile() {
+        Optional<CertificateProfile> role = line.get(IssueFlags.PROFILE).flatMap(PkiValues::role);
+        if (role.isPresent()) {
+            return role.get();
+        }
+        if (policy.isPresent()) {
+            boolean serves = policy.get().usages().extended().contains(ExtendedKeyUsage.SERVER_AUTH);
+            return serves ? CertificateProfile.COMBINED : CertificateProfile.CLIENT;
+        }
+        throw OperatorException.of(
+                ExitCode.BAD_ARGUMENTS,
+                line.get(IssueFlags.PROFILE)
+                        .map(word -> "there is no profile \"" + word + "\"")
+                        .orElse("no profile given"),
+                "use --profile server, peer, client or combined, or import a signing policy that has it");
+    }
+
+    /** All certificates of a cluster, or only client certificates if the command gives only {@code --client}. */
+    List<CertificateRequest> plan(Optional<String> sharedName) {
+        boolean clientsAlone = !line.given(IssueFlags.MODE) && !line.given(IssueFlags.MEMBERS);
+        if (clientsAlone && line.given(IssueFlags.CLIENTS)) {
+            return new PkiPlan(
+                            IssueMode.COMBINED,
+                            "",
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            line.get(IssueFlags.CLIENTS),
+                            templates.all())
+                    .requests();
+        }
+        return planOf(sharedName).requests();
+    }
+
+    private PkiPlan planOf(Optional<String> sharedName) {
+        IssueMode mode =
+                line.get(IssueFlags.MODE).or(() -> ofFile.map(PkiPlan::mode)).orElse(IssueMode.PER_MEMBER);
+        return new PkiPlan(
+                mode,
+                sharedName.or(() -> ofFile.map(PkiPlan::sharedName)).orElseGet(() -> sharedName(mode)),
+                members(),
+                given(IssueFlags.LOOPBACK, PkiPlan::loopback, PkiPlan.LOOPBACK),
+                given(IssueFlags.EXTRA, PkiPlan::extra, List.of()),
+                given(IssueFlags.CLIENTS, PkiPlan::clients, List.of()),
+                templates.all());
+    }
+
+    private static String sharedName(IssueMode mode) {
+        return mode == IssueMode.CLUSTER_SERVER ? "server" : "etcd";
+    }
+
+    private List<MemberNames> members() {
+        List<MemberNames> members = given(IssueFlags.MEMBERS, PkiPlan::members, List.of());
+        if (members.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--mode needs members",
+                    "add --member etcd1=10.0.0.1,etcd1.example.com for each one, or --file with the cluster file");
+        }
+        return members;
+    }
+
+    /** The value of the flag, else that of the cluster file, else the default. */
+    private <T> List<T> given(Flag<List<T>> flag, Function<PkiPlan, List<T>> inFile, List<T> usual) {
+        return line.given(flag) ? line.get(flag) : ofFile.map(inFile).orElse(usual);
+    }
+
+    List<String> mistakes() {
+        return templates.mistakes();
+    }
+}

@@ -1,0 +1,55 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.change.certificate.CertificateInstallation;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Installs renewed certificates on the hosts. Members are restarted only if the authority they trust was renewed too. */
+record InstallCertificates(RestartRules rules, Optional<PendingRenewal> renewal) implements ClusterOperation {
+
+    @Override
+    public String name() {
+        return "pki renew --install";
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        CertificateInstallation installation =
+                CertificateInstallation.ofAll(cluster, cluster.pki().authorityFile(), this::awaited);
+        return List.of(
+                Stage.of(renewal.map(pending -> pending.step(cluster.spec().name())))
+                        .onlyIf(!awaited().isEmpty()),
+                cluster.checkAuthority(),
+                installation.distribute(),
+                installation.record(),
+                installation.start(),
+                installation.check(),
+                installation.restart(rules),
+                Stage.of(cluster.awaitHealthy()),
+                UpdateBundle.all(cluster.pki(), () -> !awaited().isEmpty()));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption("members will show the renewed certificates from their next connection on");
+    }
+
+    private Set<Path> awaited() {
+        return Set.copyOf(renewal.map(PendingRenewal::files).orElse(List.of()));
+    }
+
+    /** Renews before the plan connects to members: the console's own certificate may have expired. */
+    @Override
+    public void begin(KnownCluster cluster) {
+        renewal.ifPresent(PendingRenewal::apply);
+    }
+}

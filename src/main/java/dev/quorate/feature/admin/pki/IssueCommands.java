@@ -1,0 +1,227 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.CertificateAuthority;
+import dev.quorate.adapter.x509.CertificateRequest;
+import dev.quorate.adapter.x509.SigningRequest;
+import dev.quorate.adapter.x509.foreign.RequestFile;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.pki.StoreRequests;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import dev.quorate.session.passphrase.Passphrases;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Commands that create certificates: {@code pki issue}, {@code pki request} and {@code pki renew}. */
+final class IssueCommands implements CommandGroup {
+
+    static final Argument<Optional<String>> NAME =
+            Argument.optional("name", PkiValues.CERTIFICATE, "name of the certificate");
+    private static final Argument<String> REQUESTED =
+            Argument.required("name", PkiValues.CERTIFICATE, "name of the certificate");
+    private static final Argument<List<String>> RENEWED =
+            Argument.rest("name", PkiValues.CERTIFICATE, "certificates to renew");
+    private static final Flag<Boolean> ALL = Flag.bool("all", "renews every certificate");
+    private static final Flag<Boolean> NEW_KEY = Flag.bool("new-key", "also creates a new key");
+    private static final Flag<Boolean> AUTHORITY =
+            Flag.bool("ca", "renews the CA's own certificate with the same key, so certificates it signed stay valid");
+
+    private static final Flag<Boolean> INSTALL = Flag.bool(
+            "install",
+            "copies the certificates to the hosts of the cluster in use, and checks that members serve them; used alone, copies existing ones");
+    private static final String ISSUE_DETAILS = """
+        Existing certificates that still fit are kept; replaced files stay in the folder, with the time in their name.
+        Without a name, --member or --client, issues every certificate the cluster file asks for; flags override
+        the file.
+        Server certificates carry clientAuth too, because etcd's gateway is a client of its own port.
+
+          pki issue root --profile client
+          pki issue etcd1 --profile combined --san etcd1,etcd1.example.com,10.0.0.1,127.0.0.1
+          pki issue --mode per-member --member etcd1=10.0.0.1 --member etcd2=10.0.0.2 --client healthcheck
+          pki issue server --profile server --from server.json --policy ca-config.json
+          pki issue guest --profile client --from guest.csr
+
+        Modes: per-member, one-for-all, shared-names, combined, cluster-server.
+        """;
+
+    private static final String RENEW_DETAILS = """
+        The key is kept unless --new-key is given; the old files stay in the folder. etcd reads renewed files at the next
+        connection, without a restart; --install puts them on the hosts and checks that.
+
+          pki renew etcd1-server etcd1-peer
+          pki renew --within 30d
+          pki renew --all --install
+        """;
+
+    private final Stores stores;
+    private final Passphrases passphrases;
+    private final CertificateCommands.Installer installer;
+
+    IssueCommands(Stores stores, Passphrases passphrases, CertificateCommands.Installer installer) {
+        this.stores = stores;
+        this.passphrases = passphrases;
+        this.installer = installer;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(issue(), request(), renew());
+    }
+
+    private CommandSpec issue() {
+        return CommandSpec.named("pki issue", "Issues one certificate by name, or all certificates of a cluster")
+                .group(CertificateCommands.GROUP)
+                .longRunning()
+                .details(ISSUE_DETAILS)
+                .effect(Effect.WRITES)
+                .arguments(NAME)
+                .flags(IssueFlags.ofOne())
+                .flags(IssueFlags.MODE, IssueFlags.MEMBERS, IssueFlags.LOOPBACK, IssueFlags.EXTRA, IssueFlags.CLIENTS)
+                .runs(this::issue);
+    }
+
+    private void issue(Invocation line) {
+        PkiStore store = stores.of(line);
+        Optional<Path> request = line.get(IssueFlags.FROM).filter(SigningRequest::isIn);
+        if (request.isPresent()) {
+            sign(line, store, request.get());
+            return;
+        }
+        CertificateIssue issuing = new CertificateIssue(store, stores.clock());
+        List<CertificateRequest> requests = issuing.requests(wanted(line, store), line);
+        if (line.dryRun()) {
+            line.print(issuing.preview(requests));
+            return;
+        }
+        issue(line, issuing, requests);
+    }
+
+    private void issue(Invocation line, CertificateIssue issuing, List<CertificateRequest> requests) {
+        CertificateAuthority authority = passphrases.authority(line, issuing.store());
+        issuing.notes(requests, authority).forEach(line::note);
+        line.print(issuing.issue(authority, requests));
+    }
+
+    private CertificateRequests wanted(Invocation line, PkiStore store) {
+        CertificateRequests wanted = new CertificateRequests(
+                line,
+                store,
+                line.get(IssueFlags.FROM).map(file -> RequestFile.read(file, line.get(IssueFlags.SECTION))),
+                stores.clusterSpec(line));
+        wanted.mistakes().forEach(line::note);
+        return wanted;
+    }
+
+    private void sign(Invocation line, PkiStore store, Path file) {
+        CertificateIssue issuing = new CertificateIssue(store, stores.clock());
+        SigningRequest request = SigningRequest.read(file);
+        CertificateRequest terms =
+                issuing.terms(new CertificateRequests(line, store, Optional.empty(), Optional.empty()), line, file);
+        if (line.dryRun()) {
+            line.print(issuing.preview(List.of(terms)));
+            return;
+        }
+        CertificateAuthority authority = passphrases.authority(line, store);
+        line.print(issuing.rows(List.of(new StoreRequests(store).sign(authority, request, terms)), "issued"));
+    }
+
+    private CommandSpec request() {
+        return CommandSpec.named("pki request", "Creates a key and a certificate request (CSR) for an external CA")
+                .example("pki request guest --profile client")
+                .group(CertificateCommands.GROUP)
+                .longRunning()
+                .details("Import the signed certificate with pki import FILE.")
+                .effect(Effect.WRITES)
+                .arguments(REQUESTED)
+                .flags(IssueFlags.ofOne())
+                .runs(this::request);
+    }
+
+    private void request(Invocation line) {
+        PkiStore store = stores.of(line);
+        CertificateRequest request = wanted(line, store).one(line.get(REQUESTED));
+        if (line.dryRun()) {
+            line.print(new CertificateIssue(store, stores.clock()).preview(List.of(request)));
+            return;
+        }
+        Path file = new StoreRequests(store).create(request);
+        Path key = store.directory().resolve(request.files().key());
+        line.note("have it signed, then: pki import CERTIFICATE");
+        line.print(PropertiesView.of(
+                new PropertiesView.Property("request", file.toString()),
+                new PropertiesView.Property("key", key.toString())));
+    }
+
+    private CommandSpec renew() {
+        return CommandSpec.named("pki renew", "Renews certificates, keeping their names and usages")
+                .group(CertificateCommands.GROUP)
+                .longRunning()
+                .details(RENEW_DETAILS)
+                .effect(Effect.WRITES)
+                .arguments(RENEWED)
+                .flags(PkiFlags.DIRECTORY, ALL, PkiFlags.WITHIN, NEW_KEY, AUTHORITY, INSTALL)
+                .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                .flags(PlanHash.APPROVE)
+                .runs(this::renew);
+    }
+
+    private void renew(Invocation line) throws Exception {
+        requireOwnCluster(line);
+        if (line.get(INSTALL)) {
+            installer.install(line, selects(line) ? Optional.of(renewal(line)) : Optional.empty());
+            return;
+        }
+        PlanHash.requireNone(line, INSTALL);
+        PendingRenewal renewal = renewal(line);
+        if (line.dryRun()) {
+            line.print(renewal.preview());
+            return;
+        }
+        renewal.apply();
+    }
+
+    private static void requireOwnCluster(Invocation line) {
+        if (line.get(INSTALL) && line.given(PkiFlags.DIRECTORY)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--install is for the PKI of the cluster in use, not for one in another folder",
+                    "leave out --directory, and choose the cluster with use NAME");
+        }
+    }
+
+    private static boolean selects(Invocation line) {
+        return !line.get(RENEWED).isEmpty() || line.get(ALL) || line.get(AUTHORITY) || line.given(PkiFlags.WITHIN);
+    }
+
+    private PendingRenewal renewal(Invocation line) {
+        PkiStore store = stores.of(line);
+        CertificateRenewal renewing = new CertificateRenewal(store, stores.clock());
+        CertificateRenewal.Choice choice = choice(line);
+        renewing.requireNoRevoked(choice);
+        renewing.requirePlainKeys(choice);
+        return new PendingRenewal(renewing, choice, () -> {
+            CertificateAuthority authority = passphrases.authority(line, store);
+            renewing.notes(authority, choice).forEach(line::note);
+            line.print(renewing.renew(authority, choice));
+        });
+    }
+
+    private static CertificateRenewal.Choice choice(Invocation line) {
+        return new CertificateRenewal.Choice(
+                line.get(RENEWED),
+                line.get(ALL),
+                Optional.of(line.get(PkiFlags.WITHIN)).filter(time -> line.given(PkiFlags.WITHIN)),
+                line.get(AUTHORITY),
+                line.get(NEW_KEY));
+    }
+}

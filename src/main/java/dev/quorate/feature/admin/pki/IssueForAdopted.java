@@ -1,0 +1,60 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.certificate.IssueCertificates;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterCertificates;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Issues the certificates of an adopted cluster from its imported CA, and lets its saved connection use them. Its own were made
+ * elsewhere and their keys were never read, so they cannot be renewed here.
+ *
+ * @param name the command that needs them
+ */
+record IssueForAdopted(String name, SharedServices shared, PassphraseSource passphrases) implements ClusterOperation {
+
+    /** Does nothing unless {@code cluster} was adopted and lacks certificates. */
+    void runIfNeeded(Invocation line, KnownCluster cluster) throws Exception {
+        PkiStore store = cluster.pki(shared.clock());
+        if (cluster.home().isAdopted()
+                && store.hasAuthority()
+                && new ClusterCertificates(cluster.spec())
+                        .plan().requests().stream()
+                                .anyMatch(request -> store.find(request.name()).isEmpty())) {
+            shared.operations().run(line, cluster, this);
+        }
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        return List.of(
+                cluster.checkAuthority(),
+                Stage.of(new IssueCertificates(
+                        cluster.spec().name(),
+                        cluster.pki(),
+                        new IssueCertificates.Signer(Optional.empty(), passphrases),
+                        new ClusterCertificates(cluster.spec()).plan().requests())));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption(
+                "members and this console will use certificates with new keys, issued on this machine");
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        shared.clusterContexts()
+                .update(cluster.spec().name(), shared.operations().connection(cluster));
+    }
+}

@@ -1,0 +1,20 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.KeyType;
+import java.util.Optional;
+
+/** Warns the operator about key types that some clients do not support. */
+final class KeyAdvice {
+
+    private KeyAdvice() {}
+
+    static Optional<String> of(KeyType type) {
+        return switch (type) {
+            case ED25519 ->
+                Optional.of("Ed25519 works between etcd 3.4 or newer and clients in Go; curl with OpenSSL 1.0,"
+                        + " browsers and older clients cannot use it. ec-p256 works everywhere");
+            case EC_P521 -> Optional.of("browsers and clients with BoringSSL refuse P-521; use ec-p384 instead");
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,150 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.adapter.x509.IssuedCertificate;
+import dev.quorate.adapter.x509.Passphrase;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.pki.ClientBundle;
+import dev.quorate.model.pki.ClientBundle.Format;
+import dev.quorate.model.pki.Exports;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import dev.quorate.session.passphrase.Passphrases;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Commands that import certificates from other programs and export them: {@code pki import} and {@code pki export}. */
+final class PkiExchangeCommands implements CommandGroup {
+
+    static final Argument<Path> CERTIFICATE =
+            Argument.required("certificate", PkiValues.FILE, "the certificate's file, or a folder");
+    static final Argument<Optional<Path>> KEY = Argument.optional("key", PkiValues.FILE, "the key's file");
+    static final Flag<Optional<String>> NAME =
+            Flag.optional("name", ValueTypes.TEXT.named("name"), "its name in the PKI (default: that of its file)");
+    static final Flag<Optional<CertificateProfile>> PROFILE = Flag.optional(
+            "profile", ValueTypes.choice(CertificateProfile.class), "its profile (default: found from its usages)");
+    static final Flag<Boolean> REPLACE =
+            Flag.bool("replace", "replaces the existing CA with another; the old one is moved aside");
+    private static final Argument<String> EXPORTED =
+            Argument.required("name", PkiValues.CERTIFICATE, "the certificate in the PKI");
+    private static final Flag<Format> FORMAT = Flag.value(
+            "format",
+            ValueTypes.choice(Format.class),
+            Format.PEM,
+            "one PEM file, one PKCS#12 file, or kubeadm's files");
+    private static final Flag<Optional<Path>> TO = Flag.optional(
+            "to",
+            PkiValues.FILE,
+            "the file or folder to write to; a folder for kubeadm (default: NAME.pem or NAME.p12)");
+
+    private static final String IMPORT_DETAILS = """
+        Imports a CA with or without its key, a certificate with its key, or a certificate signed for a request
+        made here. From a folder, imports all certificates signed for requests made here, or else the CA in it with
+        the key next to it. Encrypted keys stay encrypted.
+
+          pki import ca.pem ca-key.pem --policy ca-config.json
+          pki import etcd1.pem etcd1-key.pem --profile peer
+          pki import ~/signed
+        """;
+
+    private static final String EXPORT_DETAILS = """
+        --format kubeadm writes etcd/ca.crt, apiserver-etcd-client.crt and its key, as kubeadm needs them for an external etcd.
+        'pki renew --install' and 'pki rotate-ca' write the exported files again, except PKCS#12.
+
+          pki export root --format pkcs12 --to root.p12
+          pki export apiserver-etcd-client --format kubeadm --to kubernetes-pki
+        """;
+
+    private final Stores stores;
+    private final Passphrases passphrases;
+
+    PkiExchangeCommands(Stores stores, Passphrases passphrases) {
+        this.stores = stores;
+        this.passphrases = passphrases;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(importing(), exporting());
+    }
+
+    private CommandSpec importing() {
+        return CommandSpec.named("pki import", "Imports a CA or a certificate made by another program")
+                .group(CertificateCommands.GROUP)
+                .details(IMPORT_DETAILS)
+                .effect(Effect.WRITES)
+                .arguments(CERTIFICATE, KEY)
+                .flags(PkiFlags.DIRECTORY, NAME, PROFILE, IssueFlags.POLICY, REPLACE)
+                .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                .runs(this::importing);
+    }
+
+    private void importing(Invocation line) {
+        PkiStore store = stores.of(line);
+        CertificateImport importing = new CertificateImport(store, passphrases.of(line), stores.clock());
+        if (line.dryRun()) {
+            line.print(importing.preview(line));
+            return;
+        }
+        importing.notes(line).forEach(line::note);
+        line.print(importing.run(line));
+    }
+
+    private CommandSpec exporting() {
+        return CommandSpec.named("pki export", "Exports a certificate with its key and CA for another program")
+                .group(CertificateCommands.GROUP)
+                .details(EXPORT_DETAILS)
+                .effect(Effect.WRITES)
+                .arguments(EXPORTED)
+                .flags(PkiFlags.DIRECTORY, FORMAT, TO, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                .runs(this::exporting);
+    }
+
+    private void exporting(Invocation line) {
+        PkiStore store = stores.of(line);
+        IssuedCertificate certificate = store.require(line.get(EXPORTED));
+        Format format = line.get(FORMAT);
+        Path target = target(line.get(TO), defaultTarget(certificate, format), format);
+        if (!line.dryRun()) {
+            export(line, new Exports(store), certificate, target);
+            new ClientBundle(format, certificate.name(), target).recordIn(store);
+        }
+        line.print(PropertiesView.of(
+                new PropertiesView.Property("certificate", certificate.name()),
+                new PropertiesView.Property(line.dryRun() ? "would write" : "written", target.toString())));
+    }
+
+    private void export(Invocation line, Exports exports, IssuedCertificate certificate, Path target) {
+        switch (line.get(FORMAT)) {
+            case PEM -> exports.bundle(certificate, target);
+            case KUBEADM -> exports.kubeadm(certificate, target);
+            case PKCS12 -> {
+                try (Passphrase passphrase = passphrases.chosen(line, target.toString())) {
+                    exports.pkcs12(certificate, target, passphrase, passphrases.of(line));
+                }
+            }
+        }
+    }
+
+    /** The path to write to. In an existing folder, a file gets its default name. */
+    private static Path target(Optional<Path> given, Path usual, Format format) {
+        return given.map(to -> format != Format.KUBEADM && Files.isDirectory(to) ? to.resolve(usual) : to)
+                .orElse(usual);
+    }
+
+    private static Path defaultTarget(IssuedCertificate certificate, Format format) {
+        return switch (format) {
+            case PEM -> Path.of(certificate.name() + ".pem");
+            case PKCS12 -> Path.of(certificate.name() + ".p12");
+            case KUBEADM -> Path.of("kubernetes-pki");
+        };
+    }
+}

@@ -1,0 +1,54 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.journal.ChangeOrder;
+import dev.quorate.change.runner.RollingChange;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.feature.Feature;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.spec.ClusterCertificates;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The {@code pki} commands: a cluster's certificate authority and its certificates. */
+public record PkiFeature(SharedServices shared) implements Feature {
+
+    @Override
+    public List<CommandGroup> commands() {
+        return List.of(
+                new CertificateCommands(
+                        new Stores(shared.sessions(), shared.home(), shared.clock()),
+                        new KnownMembers(shared.sessions(), shared.connections()),
+                        shared.passphrases(),
+                        this::install),
+                new RotationCommands(shared));
+    }
+
+    private void install(Invocation line, Optional<PendingRenewal> renewal) throws Exception {
+        ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
+        new ClusterCertificates(choice.current().spec()).requireUsed();
+        RollingChange.requireNone(shared.operations(), choice.current());
+        InstallCertificates install = new InstallCertificates(RestartRules.USUAL, renewal);
+        new IssueForAdopted(install.name(), shared, shared.passphrases().once(line))
+                .runIfNeeded(line, choice.current());
+        shared.operations().run(line, choice.current(), install);
+    }
+
+    @Override
+    public Map<CompletionKind, Supplier<List<String>>> names() {
+        return Map.of(
+                CompletionKind.CERTIFICATE,
+                new CertificateNamesFinder(shared.sessions(), shared.home(), shared.clock()));
+    }
+
+    /** Continues the rotation of a CA. */
+    public void resume(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+        new RotationCommands(shared).run(line, cluster, order);
+    }
+}

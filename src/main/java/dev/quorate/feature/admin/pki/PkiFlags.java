@@ -1,0 +1,46 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.Distribution;
+import dev.quorate.adapter.x509.SignatureDigest;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Flags that several commands share. */
+final class PkiFlags {
+
+    static final Flag<Optional<Path>> DIRECTORY =
+            Flag.optional("directory", PkiValues.DIRECTORY, "the PKI's folder (default: the cluster's own)");
+    static final Flag<Optional<Path>> CLUSTER_FILE =
+            Flag.optional("file", PkiValues.FILE, "the cluster file (default: the cluster's own)");
+    static final Flag<List<String>> REVOCATION_URLS =
+            Flag.list("crl-url", ValueTypes.TEXT.named("url"), "URL of the revocation list (CRL)");
+    static final Flag<List<String>> ISSUER_URLS =
+            Flag.list("issuer-url", ValueTypes.TEXT.named("url"), "URL of the CA's certificate");
+    static final Flag<List<String>> RESPONDER_URLS =
+            Flag.list("ocsp-url", ValueTypes.TEXT.named("url"), "URL of the OCSP responder");
+    static final Flag<Optional<SignatureDigest>> DIGEST = Flag.optional(
+            "digest",
+            ValueTypes.choice(SignatureDigest.class),
+            "hash of the signature (default: by the strength of the CA's key)");
+    static final Flag<Duration> WITHIN =
+            Flag.value("within", PkiValues.PERIOD, Duration.ofDays(30), "certificates that expire within this time");
+
+    private PkiFlags() {}
+
+    /** The URLs that the flags give. Each kind that is not given is taken from {@code base}. */
+    static Distribution distribution(Values line, Distribution base) {
+        return new Distribution(
+                given(line, REVOCATION_URLS, base.revocationLists()),
+                given(line, ISSUER_URLS, base.issuers()),
+                given(line, RESPONDER_URLS, base.responders()));
+    }
+
+    private static List<String> given(Values line, Flag<List<String>> flag, List<String> base) {
+        return line.given(flag) ? line.get(flag) : base;
+    }
+}

@@ -1,0 +1,168 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.IssuedCertificate;
+import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.change.certificate.CertificateInstallation;
+import dev.quorate.change.certificate.StoreStep;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.pki.AuthorityRotation;
+import dev.quorate.model.pki.PkiStore;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** One phase of replacing a cluster's certificate authority. Clients must be updated before the next phase. */
+record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphrases) implements ClusterOperation {
+
+    /** The phases in order, each with its consequence for members and clients. */
+    enum Phase {
+        TRUST_BOTH("members will trust a new certificate authority besides the old one; each is restarted"),
+        ISSUE("members will show certificates of the new authority: clients that do not trust it yet will refuse them"),
+        DROP_OLD(
+                "members will no longer trust the old authority: clients with certificates of it will be refused; each is restarted");
+
+        private final String consequence;
+
+        Phase(String consequence) {
+            this.consequence = consequence;
+        }
+
+        /** Its number for the operator, from 1. */
+        int number() {
+            return List.of(values()).indexOf(this) + 1;
+        }
+
+        /** The phases that {@code rotation} has not finished. */
+        static List<Phase> left(AuthorityRotation rotation) {
+            if (!rotation.isAdopted()) {
+                return List.of(values());
+            }
+            return rotation.trustsFormer() ? List.of(ISSUE, DROP_OLD) : List.of(DROP_OLD);
+        }
+
+        /** What clients need after this phase and before the next. */
+        private Optional<String> advice(AuthorityRotation rotation) {
+            return switch (this) {
+                case TRUST_BOTH ->
+                    Optional.of("clients elsewhere must trust both authorities before the next step: "
+                            + rotation.trusted());
+                case ISSUE ->
+                    Optional.of(
+                            "clients elsewhere need certificates of the new authority before the next step: pki export");
+                case DROP_OLD -> Optional.empty();
+            };
+        }
+    }
+
+    @Override
+    public String name() {
+        return "pki rotate-ca";
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        AuthorityRotation rotation =
+                new AuthorityRotation(cluster.pki(), cluster.tools().clock());
+        return switch (phase) {
+            case TRUST_BOTH -> trustBoth(cluster, rotation);
+            case ISSUE -> issue(cluster, rotation);
+            case DROP_OLD -> dropOld(cluster, rotation);
+        };
+    }
+
+    private List<Stage> trustBoth(OperationContext cluster, AuthorityRotation rotation) {
+        CertificateInstallation installation =
+                CertificateInstallation.ofAuthority(cluster, rotation.trusted(), Set::of);
+        Step create = new StoreStep(
+                "issue certificates",
+                cluster.spec().name(),
+                "certificate authority, in " + rotation.trusted().getParent(),
+                rotation::isOpen,
+                () -> rotation.prepare(cluster.spec().certificates().authority().request()));
+        return List.of(
+                cluster.checkAuthority(),
+                Stage.of(create),
+                UpdateBundle.all(cluster.pki(), () -> !rotation.isOpen()),
+                installation.distribute(),
+                installation.restart(rules),
+                Stage.of(cluster.awaitHealthy()));
+    }
+
+    private List<Stage> issue(OperationContext cluster, AuthorityRotation rotation) {
+        CertificateInstallation installation =
+                CertificateInstallation.ofAll(cluster, rotation.trusted(), () -> unsigned(rotation));
+        Step issue = new StoreStep(
+                "issue certificates",
+                cluster.spec().name(),
+                "all certificates again, signed by the new authority",
+                () -> rotation.isAdopted() && rotation.unsigned().isEmpty(),
+                () -> rotation.adopt(passphrases));
+        return List.of(
+                cluster.checkAuthority(),
+                Stage.of(issue),
+                UpdateBundle.all(cluster.pki(), () -> !rotation.isAdopted()),
+                installation.distribute(),
+                installation.record(),
+                installation.check(),
+                Stage.of(cluster.awaitHealthy()));
+    }
+
+    private static Set<Path> unsigned(AuthorityRotation rotation) {
+        Set<Path> files = new LinkedHashSet<>();
+        rotation.unsigned().stream().map(IssuedCertificate::certificateFile).forEach(files::add);
+        return files;
+    }
+
+    private List<Stage> dropOld(OperationContext cluster, AuthorityRotation rotation) {
+        PkiStore store = cluster.pki();
+        CertificateInstallation installation = CertificateInstallation.ofAuthority(
+                cluster,
+                store.authorityFile(),
+                () -> rotation.trustsFormer() ? Set.of(store.authorityFile()) : Set.of());
+        Step drop = new StoreStep(
+                "drop old authority",
+                cluster.spec().name(),
+                "trust the new authority alone",
+                () -> !rotation.trustsFormer(),
+                rotation::dropFormer);
+        return List.of(
+                Stage.of(drop),
+                UpdateBundle.all(store, rotation::trustsFormer),
+                installation.distribute(),
+                installation.restart(rules),
+                Stage.of(cluster.awaitHealthy()),
+                Stage.of(end(rotation, cluster.spec().name())));
+    }
+
+    /** Deletes the files that were needed only for the rotation. */
+    static Step end(AuthorityRotation rotation, String cluster) {
+        return new StoreStep(
+                "end rotation",
+                cluster,
+                "delete " + rotation.trusted().getParent(),
+                () -> !rotation.isOpen(),
+                rotation::end);
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption(phase.consequence);
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        Clock clock = Clock.systemUTC();
+        phase.advice(new AuthorityRotation(cluster.pki(clock), clock)).ifPresent(line::note);
+    }
+}

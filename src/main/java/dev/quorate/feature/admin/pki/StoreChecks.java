@@ -1,0 +1,194 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateChecks;
+import dev.quorate.adapter.x509.IssuedCertificate;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.finding.Checks;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.model.pki.IndexEntry;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.pki.StoreRevocations;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.PublicKey;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks the certificates and files of a store. */
+final class StoreChecks {
+
+    private final PkiStore store;
+    private final Instant now;
+    private final Certificate authority;
+    private final Set<String> revoked;
+
+    StoreChecks(PkiStore store, Instant now) {
+        this.store = store;
+        this.now = now;
+        this.authority = store.authorityCertificate();
+        this.revoked = new StoreRevocations(store).serials();
+    }
+
+    /** All checks: on each certificate, the authority, shared keys, installations and the clock. */
+    Checks<List<IssuedCertificate>> ofAll() {
+        return Checks.of(
+                (certificates, findings) -> authority(findings),
+                (certificates, findings) -> certificates.forEach(each -> ofOne().check(each, findings)),
+                this::sharedKeys,
+                this::installations,
+                (certificates, findings) -> clock(findings));
+    }
+
+    private Checks<IssuedCertificate> ofOne() {
+        return Checks.of(this::certificate, this::chain, this::key, this::revocation);
+    }
+
+    private void certificate(IssuedCertificate issued, Findings findings) {
+        String renewal = "pki renew " + issued.name();
+        findings.addAll(CertificateChecks.of(issued.name(), issued.certificate(), now, renewal));
+        findings.addAll(CertificateChecks.of(issued.name(), issued.certificate(), issued.profile()));
+    }
+
+    private void revocation(IssuedCertificate issued, Findings findings) {
+        if (revoked.contains(issued.certificate().serialText())) {
+            findings.warning(issued.name() + " is revoked", "pki renew --new-key " + issued.name());
+        }
+    }
+
+    private void authority(Findings findings) {
+        findings.addAll(CertificateChecks.of(PkiStore.AUTHORITY, authority, now));
+        if (!authority.isAuthority()) {
+            findings.blocker("the CA's certificate lacks CA:TRUE", "create a CA with pki init");
+        }
+        if (authority.hasWrongSignature()) {
+            findings.blocker(
+                    "the CA's certificate is self-signed, but its signature is wrong",
+                    "the file is damaged or was changed: restore " + store.authorityFile() + " from a backup");
+        }
+        permissions(store.directory(), "rwx------", "chmod 0700 ", findings);
+        if (Files.exists(store.authorityKeyFile())) {
+            permissions(store.authorityKeyFile(), "rw-------", "chmod 0600 ", findings);
+            passphrase(store.authorityKeyFile(), findings);
+        }
+    }
+
+    /**
+     * Notes a CA's key without a passphrase. Members need unencrypted keys, as nobody can type a passphrase when they start,
+     * but the CA's key is only used by hand.
+     */
+    private static void passphrase(Path key, Findings findings) {
+        if (!PemFiles.isEncryptedKey(key)) {
+            findings.note(
+                    "the CA's key is kept without a passphrase: anyone who reads this machine's files, or a copy of"
+                            + " them, can sign",
+                    "protect all copies of it; pki init --encrypt creates a CA with a passphrase");
+        }
+    }
+
+    private void chain(IssuedCertificate issued, Findings findings) {
+        if (!issued.certificate().isSignedBy(authority)) {
+            findings.blocker(
+                    issued.name() + " was not signed by the CA of this PKI but by "
+                            + issued.certificate().issuer(),
+                    "pki renew " + issued.name() + " signs it with this CA; or import the CA that signed it");
+        } else if (issued.certificate()
+                .validity()
+                .notAfter()
+                .isAfter(authority.validity().notAfter())) {
+            findings.warning(issued.name() + " outlives its CA", "renew the CA with pki renew --ca");
+        }
+    }
+
+    /** Reports hosts that still have a certificate that was replaced here. */
+    private void installations(List<IssuedCertificate> certificates, Findings findings) {
+        Map<String, IndexEntry> places = store.installations();
+        for (IssuedCertificate each : certificates) {
+            String serial = each.certificate().serialText();
+            places.forEach((where, entry) -> {
+                if (entry.get("name").equals(each.name())
+                        && !entry.get("serial").equals(serial)) {
+                    findings.warning(
+                            where + " still has the previous " + each.name() + ", with serial " + entry.get("serial"),
+                            "put the new one there, then see pki list --served");
+                }
+            });
+        }
+    }
+
+    private void clock(Findings findings) {
+        store.entries().stream()
+                .map(entry -> Instant.parse(entry.get("time")))
+                .max(Comparator.naturalOrder())
+                .filter(last -> last.isAfter(now))
+                .ifPresent(last -> findings.warning(
+                        "the clock of this host says " + now + ", which is before the last change here at " + last,
+                        "correct the clock; certificates count from the time they are made"));
+    }
+
+    private void key(IssuedCertificate issued, Findings findings) {
+        Path key = issued.keyFile();
+        if (!Files.exists(key)) {
+            findings.note("the key of " + issued.name() + " is not here", "it was requested from an external CA");
+            return;
+        }
+        permissions(key, "rw-------", "chmod 0600 ", findings);
+        writable(issued.certificateFile(), findings);
+        try {
+            boolean encrypted = PemFiles.isEncryptedKey(key);
+            if (encrypted) {
+                findings.blocker(key + " is encrypted, and etcd cannot read it", "store it without passphrase");
+            } else if (!issued.certificate().belongsTo(PemFiles.key(key, what -> {
+                throw new IllegalStateException("not encrypted");
+            }))) {
+                findings.blocker(key + " is not the key of " + issued.name(), "pki renew --new-key " + issued.name());
+            }
+        } catch (OperatorException e) {
+            findings.blocker(e.failure().what(), "pki renew --new-key " + issued.name());
+        }
+    }
+
+    private static void permissions(Path path, String wanted, String remedy, Findings findings) {
+        try {
+            String present = PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+            if (!present.equals(wanted)) {
+                findings.warning(path + " is " + present + ", not " + wanted, remedy + path);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void writable(Path path, Findings findings) {
+        try {
+            Set<PosixFilePermission> present = Files.getPosixFilePermissions(path);
+            if (present.contains(PosixFilePermission.GROUP_WRITE)
+                    || present.contains(PosixFilePermission.OTHERS_WRITE)) {
+                findings.warning(path + " can be written by others", "chmod 0644 " + path);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void sharedKeys(List<IssuedCertificate> certificates, Findings findings) {
+        Map<PublicKey, String> owners = new HashMap<>();
+        for (IssuedCertificate each : certificates) {
+            String before = owners.putIfAbsent(each.certificate().x509().getPublicKey(), each.name());
+            if (before != null) {
+                findings.warning(
+                        each.name() + " has the same key as " + before,
+                        "give it its own with pki renew --new-key " + each.name());
+            }
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Sessions;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the PKI that a command uses: the one in {@code --directory}, else that of the current cluster. */
+final class Stores {
+
+    private final Sessions sessions;
+    private final QuorateHome home;
+    private final Clock clock;
+
+    Stores(Sessions sessions, QuorateHome home, Clock clock) {
+        this.sessions = sessions;
+        this.home = home;
+        this.clock = clock;
+    }
+
+    /** @throws OperatorException if it is that of a cluster that has none and needs none */
+    PkiStore of(Values line) {
+        PkiStore store = at(line);
+        if (!Files.exists(store.directory())) {
+            keptFile(line)
+                    .map(ClusterFile::read)
+                    .filter(file -> file.faults().isEmpty())
+                    .ifPresent(file -> new ClusterCertificates(file.spec()).requireUsed());
+        }
+        return store;
+    }
+
+    private PkiStore at(Values line) {
+        return PkiStore.at(
+                line.get(PkiFlags.DIRECTORY).orElseGet(this::ofCluster).toAbsolutePath(), clock);
+    }
+
+    /** A PKI that is not empty. If there is none, this is an error, as an empty list would look like a valid result. */
+    PkiStore existing(Values line) {
+        PkiStore store = of(line);
+        if (store.entries().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "there is no PKI in " + store.directory(),
+                    "name yours with --directory, create one with pki init, or see what members serve with pki list"
+                            + " --served");
+        }
+        return store;
+    }
+
+    /** The certificates of the PKI's CA; empty if there is no PKI. */
+    List<Certificate> authorities(Values line) {
+        boolean meant =
+                line.given(PkiFlags.DIRECTORY) || sessions.current().cluster().isPresent();
+        return meant && at(line).hasAuthority() ? PemFiles.certificates(at(line).authorityFile()) : List.of();
+    }
+
+    private Path ofCluster() {
+        return sessions.current()
+                .cluster()
+                .map(cluster -> home.cluster(cluster).resolve("pki"))
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS,
+                        "no cluster selected, so there is no PKI to use",
+                        "select one with use NAME or --cluster NAME, or name the PKI's folder with --directory"));
+    }
+
+    /** The cluster file in {@code --file}, else that of the current cluster, if there is one. */
+    Optional<ClusterSpec> clusterSpec(Values line) {
+        return line.get(PkiFlags.CLUSTER_FILE).or(() -> keptFile(line)).map(ClusterFile::load);
+    }
+
+    private Optional<Path> keptFile(Values line) {
+        return kept(line).map(kept -> kept.resolve(ClusterFile.NAME)).filter(Files::exists);
+    }
+
+    /** The members' configurations in the folder of the current cluster, which has them if the members run on this machine. */
+    List<Path> configurations(Values line) {
+        return kept(line).map(kept -> kept.resolve("members")).filter(Files::isDirectory).stream()
+                .flatMap(Stores::configurations)
+                .toList();
+    }
+
+    private static Stream<Path> configurations(Path members) {
+        List<Path> files = new ArrayList<>();
+        try (DirectoryStream<Path> directories = Files.newDirectoryStream(members)) {
+            directories.forEach(member -> files.add(member.resolve("etcd.yaml")));
+        } catch (IOException e) {
+            throw new OperatorException(
+                    OperatorException.of(ExitCode.IO, "cannot read " + members).failure(), e);
+        }
+        return files.stream().filter(Files::isRegularFile).sorted();
+    }
+
+    /** The folder of the current cluster; empty if {@code --directory} is given, as that PKI belongs to no known cluster. */
+    private Optional<Path> kept(Values line) {
+        return line.given(PkiFlags.DIRECTORY)
+                ? Optional.empty()
+                : sessions.current().cluster().map(home::cluster);
+    }
+
+    Clock clock() {
+        return clock;
+    }
+}

@@ -1,0 +1,201 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.x509.MemberNames;
+import dev.quorate.base.environment.SmallFile;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.model.nodeconfig.ConfigurationChecks;
+import dev.quorate.model.nodeconfig.ConfigurationForm;
+import dev.quorate.model.nodeconfig.ConfigurationReader;
+import dev.quorate.model.nodeconfig.DropIns;
+import dev.quorate.model.nodeconfig.FoundSettings;
+import dev.quorate.model.nodeconfig.UnitFile;
+import dev.quorate.model.nodeconfig.UnitName;
+import dev.quorate.model.pki.PkiPlan;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberSettings;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.FileText;
+import dev.quorate.model.spec.source.ContainedMembers;
+import dev.quorate.model.spec.source.ContainedMembers.Contained;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the hosts by which members are reached. If the command gives members or configurations, only those are used. Otherwise
+ * everything known about the cluster is: its file, the members' configurations stored with it, and its member list.
+ */
+final class TargetSources {
+
+    /** etcd's default name for a member. */
+    private static final String NAMELESS = "default";
+
+    private static final long LONGEST = 1 << 20;
+
+    private final KnownMembers members;
+    private final Stores stores;
+    private final Optional<EtcdVersion> version;
+    private final Map<String, LintTarget> targets = new LinkedHashMap<>();
+    private final Findings findings = new Findings();
+
+    private TargetSources(KnownMembers members, Stores stores, Optional<EtcdVersion> version) {
+        this.members = members;
+        this.stores = stores;
+        this.version = version;
+    }
+
+    /** @param findings problems with the sources themselves */
+    record Learned(List<LintTarget> targets, List<Finding> findings) {}
+
+    static Learned learn(Values line, KnownMembers members, Stores stores) {
+        TargetSources sources = new TargetSources(members, stores, version(line, stores));
+        sources.learn(line);
+        return new Learned(List.copyOf(sources.targets.values()), sources.findings.worstFirst());
+    }
+
+    /** The version of etcd that reads the configurations. */
+    private static Optional<EtcdVersion> version(Values line, Stores stores) {
+        return line.get(LintFlags.ETCD_VERSION)
+                .or(() -> stores.clusterSpec(line).map(spec -> spec.etcd().version()));
+    }
+
+    private void learn(Values line) {
+        line.get(LintFlags.MEMBERS).forEach(member -> add(LintTarget.of(member)));
+        line.get(LintFlags.CONFIGURATIONS).forEach(this::configuration);
+        boolean given = line.given(LintFlags.MEMBERS) || line.given(LintFlags.CONFIGURATIONS);
+        if (!given || line.given(PkiFlags.CLUSTER_FILE)) {
+            stores.clusterSpec(line).ifPresent(this::clusterFile);
+        }
+        if (!given) {
+            stores.configurations(line).forEach(this::configuration);
+            askMembers(line);
+        }
+        if (targets.isEmpty()) {
+            findings.note(
+                    "no members are known, so names were not checked against hosts",
+                    "add --member etcd1=10.0.0.1 or --config FILE, or select the cluster");
+        }
+    }
+
+    private void askMembers(Values line) {
+        if (!line.get(LintFlags.OFFLINE)) {
+            members.targets().forEach(this::add);
+        }
+    }
+
+    private void add(LintTarget target) {
+        targets.merge(target.member(), target, LintTarget::and);
+    }
+
+    private void clusterFile(ClusterSpec spec) {
+        PkiPlan plan = new ClusterCertificates(spec).plan();
+        for (MemberNames names : plan.members()) {
+            add(LintTarget.of(names).with(plan.extra()));
+        }
+        MemberSettings settings = new MemberSettings(spec);
+        for (NodeSpec member : spec.members()) {
+            add(LintTarget.of(member.name(), settings.of(member, MemberSettings.State.NEW)));
+        }
+    }
+
+    private void configuration(Path file) {
+        String text = text(file);
+        ConfigurationReader reader = new ConfigurationReader(named -> beside(file, named), version);
+        if (ContainedMembers.isOne(text)) {
+            List<Contained> members = ContainedMembers.read(file.toString(), text, reader);
+            members.forEach(member -> configured(file, member.name(), member.settings()));
+            if (members.isEmpty()) {
+                throw nothing(file);
+            }
+            return;
+        }
+        if (!UnitFile.isUnit(text) && !ConfigurationReader.isConfiguration(text)) {
+            throw nothing(file);
+        }
+        FoundSettings found = reader.read(file.toString(), UnitFile.isUnit(text) ? unit(file, text) : text);
+        if (found.form() == ConfigurationForm.YAML_FILE
+                && found.settings().values().isEmpty()) {
+            throw nothing(file);
+        }
+        configured(file, found.member().orElse(NAMELESS), found);
+    }
+
+    /** The text of a systemd unit with its drop-ins added and its specifiers replaced. */
+    private static String unit(Path file, String text) {
+        Map<Path, String> dropIns = new LinkedHashMap<>();
+        DropIns.foldersOf(file).stream()
+                .filter(Files::isDirectory)
+                .flatMap(folder -> files(folder).stream())
+                .forEach(each -> dropIns.put(each, text(each)));
+        String name = String.valueOf(file.getFileName()).replaceFirst("\\.service$", "");
+        return new UnitName(name, Optional.empty()).fill(DropIns.among(dropIns).appendedTo(file, text));
+    }
+
+    private static List<Path> files(Path folder) {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(Files::isRegularFile).sorted().toList();
+        } catch (IOException e) {
+            throw unreadable(folder, e);
+        }
+    }
+
+    private static OperatorException nothing(Path file) {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                file + " does not configure a member",
+                "give a member's unit, its ETCD_ variables, its options in YAML, a static pod or a compose file");
+    }
+
+    private void configured(Path file, String member, FoundSettings found) {
+        for (String fault : found.faults()) {
+            if (found.refusals().contains(fault)) {
+                findings.blocker(file + ": " + fault, "correct it there");
+            } else {
+                findings.warning(file + ": " + fault, "correct it there");
+            }
+        }
+        findings.addAll(ConfigurationChecks.of(member, found.settings()));
+        add(LintTarget.of(member, found.settings()));
+    }
+
+    /** Reads a file that a unit refers to. The file itself is on the member's host, so a copy next to the unit is used. */
+    private static Optional<String> beside(Path unit, Path named) {
+        Path copy = unit.resolveSibling(String.valueOf(named.getFileName()));
+        return Files.isRegularFile(copy) ? Optional.of(text(copy)) : Optional.empty();
+    }
+
+    private static String text(Path file) {
+        try {
+            if (Files.size(file) > LONGEST) {
+                throw OperatorException.of(ExitCode.INVALID_INPUT, file + " is too long to configure an etcd");
+            }
+            byte[] bytes = SmallFile.read(file);
+            for (byte each : bytes) {
+                if (each == 0) {
+                    throw nothing(file);
+                }
+            }
+            return FileText.of(bytes);
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    private static OperatorException unreadable(Path file, IOException cause) {
+        return new OperatorException(
+                OperatorException.of(ExitCode.IO, "cannot read " + file + ": " + cause.getMessage())
+                        .failure(),
+                cause);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.quorate.feature.admin.space;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Compacts the history of all keys except for the newest revisions, and waits until the old ones are physically deleted. */
+final class CompactHistory implements Step {
+
+    static final String TITLE = "compact history";
+
+    /** Time limit of the compaction, which takes long if there are many old revisions. */
+    private static final Duration LONGEST = Duration.ofHours(1);
+
+    private final RunningCluster cluster;
+    private final long keep;
+    private Optional<Long> oldest = Optional.empty();
+
+    /** @param keep number of revisions to keep; 1 keeps only the current values */
+    CompactHistory(RunningCluster cluster, long keep) {
+        this.cluster = cluster;
+        this.keep = keep;
+    }
+
+    boolean isDone() {
+        return oldest.isPresent();
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return cluster.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        if (oldest.isPresent()) {
+            return StepState.done("revision %d is the oldest".formatted(oldest.get()));
+        }
+        long revision = revision(cluster.look());
+        return StepState.needed(
+                keep == 1
+                        ? "old values take space"
+                        : "values older than the newest %d revisions take space".formatted(keep),
+                List.of(Change.varying("compaction %d --physical".formatted(revision), "keep " + keep)));
+    }
+
+    private long revision(ClusterState state) {
+        long newest = state.members().stream()
+                .flatMap(member -> member.status().stream())
+                .mapToLong(status -> status.header().revision())
+                .max()
+                .orElse(1);
+        return Math.max(1, newest - keep + 1);
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        ClusterState state = cluster.look();
+        long revision = revision(state);
+        Timeouts timeouts = new Timeouts(cluster.settings().timeouts().dial(), LONGEST);
+        try (EtcdClient patient = cluster.clients().connect(cluster.settings().withTimeouts(timeouts))) {
+            compact(patient, revision);
+            // etcd waits only on the member asked. Asked again, each answers when it has finished.
+            state.members().stream()
+                    .filter(member -> member.votes() && member.healthy())
+                    .forEach(member -> compact(patient.at(member.endpoint().orElseThrow()), revision));
+        }
+        oldest = Optional.of(revision);
+    }
+
+    private static void compact(EtcdClient client, long revision) {
+        try {
+            client.keys().compact(revision, true);
+        } catch (OperatorException e) {
+            if (e.failure().refusal() != Refusal.COMPACTED) {
+                throw e;
+            }
+        }
+    }
+}

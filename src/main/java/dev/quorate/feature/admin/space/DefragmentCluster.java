@@ -1,0 +1,39 @@
+package dev.quorate.feature.admin.space;
+
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.ApiOperation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** Defragments the members that are worth it, one after another, the leader last. Skips members that do not respond. */
+record DefragmentCluster(DefragPolicy policy) implements ApiOperation {
+
+    @Override
+    public String name() {
+        return "defrag --rolling";
+    }
+
+    @Override
+    public List<Stage> plan(RunningCluster cluster, ClusterState state) {
+        return List.of(members(cluster, state, policy, () -> true));
+    }
+
+    /** @param compacted see {@link DefragmentMember} */
+    static Stage members(RunningCluster cluster, ClusterState state, DefragPolicy policy, BooleanSupplier compacted) {
+        List<String> answering = state.members().stream()
+                .filter(member -> member.status().isPresent())
+                .map(MemberState::name)
+                .toList();
+        return Stage.oneByOne(answering, member -> new DefragmentMember(member, cluster, policy, compacted));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption("one member after another does not respond while it is defragmented");
+    }
+}

@@ -1,0 +1,218 @@
+package dev.quorate.feature.admin.space;
+
+import dev.quorate.adapter.etcd.Advisories;
+import dev.quorate.adapter.etcd.Advisory;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.step.member.MoveLeader;
+import dev.quorate.change.step.member.RollingGate;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.Role;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Defragments the database of one member, which returns its free space to the file system. The other members keep serving.
+ * The leader comes last, and transfers leadership first.
+ */
+final class DefragmentMember implements Step {
+
+    static final String TITLE = "defragment";
+
+    private static final String COMMAND = "defrag";
+
+    /** Time limit for one member. It does not respond until it is done, which takes long for a large database. */
+    private static final Duration LONGEST = Duration.ofHours(6);
+
+    private static final int LEADERS_TURN = 1;
+
+    private final String member;
+    private final RunningCluster cluster;
+    private final DefragPolicy policy;
+    private final BooleanSupplier compacted;
+    private Optional<String> done = Optional.empty();
+
+    /** @param compacted whether the free space is final, because no compaction is still to run before this step */
+    DefragmentMember(String member, RunningCluster cluster, DefragPolicy policy, BooleanSupplier compacted) {
+        this.member = member;
+        this.cluster = cluster;
+        this.policy = policy;
+        this.compacted = compacted;
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return member;
+    }
+
+    @Override
+    public int turn() throws InterruptedException {
+        return self(cluster.look()).filter(this::leads).isPresent() ? LEADERS_TURN : 0;
+    }
+
+    private boolean leads(MemberState state) {
+        return state.role() == Role.LEADER;
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        return done.isPresent() ? StepState.done(done.get()) : judge(cluster.look());
+    }
+
+    private StepState judge(ClusterState state) throws InterruptedException {
+        Optional<MemberState> self = self(state);
+        Optional<MemberSpace> space = self.flatMap(found -> MemberSpace.of(found, policy.quotas()));
+        if (self.isEmpty() || space.isEmpty()) {
+            return StepState.blocked(
+                    self.flatMap(MemberState::failure)
+                            .map(failure -> failure.what())
+                            .orElse("it is not a member any more"),
+                    "status shows the members");
+        }
+        if (compacted.getAsBoolean() && !policy.rule().holds(space.get())) {
+            return StepState.done(space.get().text());
+        }
+        Optional<Long> disk = policy.disk().of(member);
+        Optional<StepState> obstacle = obstacle(state, self.get())
+                .or(() -> disk.filter(free -> free < space.get().used()).map(free -> noRoom(space.get(), free)));
+        if (obstacle.isPresent()) {
+            return obstacle.get();
+        }
+        List<Change> changes = changes(state, self.get());
+        return compacted.getAsBoolean()
+                ? StepState.needed(space.get().text() + "; takes " + about(space.get()) + disk(disk), changes)
+                : new StepState.UnknownUntil(CompactHistory.TITLE, "", changes);
+    }
+
+    private static String about(MemberSpace space) {
+        return "about %d s".formatted(space.estimate().toSeconds());
+    }
+
+    private static String disk(Optional<Long> free) {
+        return free.map(bytes -> "; its disk has " + MemberSpace.sizeText(bytes) + " free")
+                .orElse("");
+    }
+
+    private StepState noRoom(MemberSpace space, long free) {
+        return StepState.blocked(
+                "the new file needs %s next to the old one, and the disk has %s free"
+                        .formatted(MemberSpace.sizeText(space.used()), MemberSpace.sizeText(free)),
+                "make room on the disk of " + member);
+    }
+
+    private Optional<StepState> obstacle(ClusterState state, MemberState self) {
+        Quorum votes = state.votes();
+        boolean alone = votes.voters() == 1;
+        if (self.votes() && self.healthy() && !alone && !policy.outage()) {
+            Quorum meanwhile = votes.afterStopping();
+            if (!meanwhile.present()) {
+                return Optional.of(
+                        StepState.blocked(
+                                "it does not respond while it is defragmented, and then there is no quorum: %d of %d voters would be healthy, and %d are needed"
+                                        .formatted(meanwhile.healthy(), meanwhile.voters(), meanwhile.needed()),
+                                "repair the other members first, status shows them; or add --allow-outage where clients can wait"));
+            }
+        }
+        Optional<Advisory> corrupting = advisories(self).stream()
+                .filter(advisory -> advisory.severity() == Advisory.Severity.NEVER_RUN)
+                .findFirst();
+        if (corrupting.isPresent() && !policy.force()) {
+            return Optional.of(StepState.blocked(
+                    "etcd %s can corrupt data by it: %s"
+                            .formatted(version(self), corrupting.get().text()),
+                    "upgrade first; or add --force where there is a verified snapshot"));
+        }
+        return Optional.empty();
+    }
+
+    private List<Change> changes(ClusterState state, MemberState self) {
+        List<Change> changes = new ArrayList<>();
+        if (leads(self)) {
+            MoveLeader.change(state, self.member().name()).ifPresent(changes::add);
+        }
+        if (state.votes().voters() == 1) {
+            changes.add(Change.of("warning: the cluster has one member and answers nothing meanwhile"));
+        }
+        advisories(self).forEach(advisory -> changes.add(Change.of("warning: " + advisory.text())));
+        return changes;
+    }
+
+    private static List<Advisory> advisories(MemberState self) {
+        return EtcdVersion.parse(version(self))
+                .map(version -> Advisories.known().concerning(List.of(version)).stream()
+                        .filter(advisory -> advisory.isBroughtAboutBy(COMMAND))
+                        .toList())
+                .orElse(List.of());
+    }
+
+    private static String version(MemberState self) {
+        return self.status().map(EndpointStatus::version).orElse("");
+    }
+
+    private Optional<MemberState> self(ClusterState state) {
+        return state.members().stream()
+                .filter(each -> each.name().equals(member))
+                .findFirst();
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            ClusterState before = RunningCluster.look(client);
+            MemberState self = self(before).orElseThrow();
+            Endpoint endpoint = self.endpoint().orElseThrow();
+            MoveLeader.handOver(client, before, self.member().name());
+            defragment(endpoint);
+            await(client, before);
+            long size = client.maintenance().status(endpoint).dbSize();
+            long former = self.status().map(EndpointStatus::dbSize).orElse(size);
+            done = Optional.of("%s, was %s".formatted(MemberSpace.sizeText(size), MemberSpace.sizeText(former)));
+        }
+    }
+
+    private void defragment(Endpoint endpoint) {
+        Timeouts timeouts = new Timeouts(cluster.settings().timeouts().dial(), LONGEST);
+        try (EtcdClient patient = cluster.clients().connect(cluster.settings().withTimeouts(timeouts))) {
+            patient.maintenance().defragment(endpoint);
+        }
+    }
+
+    private void await(EtcdClient client, ClusterState before) throws InterruptedException {
+        RollingGate gate = new RollingGate(before, member);
+        boolean well = cluster.patience()
+                .until(() -> ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState now
+                        && gate.isOpen(now));
+        if (!well) {
+            throw OperatorException.of(
+                    ExitCode.BAD_CONNECTION,
+                    "it was defragmented and has not caught up after %d s; the other members were not changed"
+                            .formatted(cluster.patience().limit().toSeconds()),
+                    "status shows how far it is behind");
+        }
+    }
+
+    @Override
+    public List<String> notes() {
+        return done.stream().toList();
+    }
+}

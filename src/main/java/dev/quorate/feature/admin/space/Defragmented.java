@@ -1,0 +1,50 @@
+package dev.quorate.feature.admin.space;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The result of defragmenting each endpoint. */
+record Defragmented(List<Result> results) {
+
+    /**
+     * @param failure why it was not defragmented; empty if it was
+     * @param took how long defragmenting took
+     */
+    record Result(Endpoint endpoint, Optional<Failure> failure, Duration took) {}
+
+    static Defragmented inOrder(List<Endpoint> endpoints, List<Result> results) {
+        List<Result> inOrder = new ArrayList<>(results);
+        inOrder.sort((one, other) ->
+                Integer.compare(endpoints.indexOf(one.endpoint()), endpoints.indexOf(other.endpoint())));
+        return new Defragmented(inOrder);
+    }
+
+    /**
+     * Reports each failure, and throws if there is one. If all endpoints failed, the exception has the first failure itself.
+     */
+    void report(Invocation line) {
+        List<Failure> failures = new ArrayList<>();
+        for (Result result : results) {
+            result.failure().ifPresent(failure -> {
+                failures.add(failure);
+                line.note("Failed to defragment etcd member[" + result.endpoint() + "] (" + failure.what() + ")");
+            });
+        }
+        if (!failures.isEmpty()) {
+            if (failures.size() == results.size()) {
+                throw new OperatorException(failures.getFirst());
+            }
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    failures.size() + " of " + results.size() + " endpoints were not defragmented",
+                    "a large database needs a longer --command-timeout; status shows the members");
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.quorate.feature.admin.space;
+
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.ClusterFiles;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.health.ClusterState;
+import java.util.function.Supplier;
+
+/** Creates a {@link DefragPolicy} from the flags of a command and what is known about the session's cluster. */
+final class PolicyFlags {
+
+    static final Flag<Boolean> ALLOW_OUTAGE =
+            Flag.bool("allow-outage", "also where the cluster has no quorum meanwhile");
+    static final Flag<Boolean> FORCE = Flag.bool("force", "also where this release of etcd can corrupt data by it");
+
+    private final Sessions sessions;
+    private final QuorateHome home;
+    private final Supplier<ClusterHosts> hosts;
+    private final SpaceSurvey survey;
+
+    PolicyFlags(Sessions sessions, QuorateHome home, Supplier<ClusterHosts> hosts, SpaceSurvey survey) {
+        this.sessions = sessions;
+        this.home = home;
+        this.hosts = hosts;
+        this.survey = survey;
+    }
+
+    DefragPolicy policy(Invocation line, ClusterState state, DefragRule rule) throws InterruptedException {
+        return new DefragPolicy(rule, survey.quotas(state), disk(), line.get(FORCE), line.get(ALLOW_OUTAGE));
+    }
+
+    private FreeDisk disk() {
+        ClusterFiles files = new ClusterFiles(home.clusters());
+        return sessions.current()
+                .cluster()
+                .filter(files::has)
+                .<FreeDisk>map(
+                        name -> new HostDisk(ClusterFile.read(files.of(name)).spec(), hosts.get()))
+                .orElse(FreeDisk.UNKNOWN);
+    }
+}

@@ -1,0 +1,34 @@
+package dev.quorate.feature.admin.space;
+
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Explains what filled the databases, judging by how much space the compaction freed.
+ *
+ * @param before the databases before the recovery
+ * @param after the databases now
+ */
+record RecoveredSpace(List<MemberSpace> before, List<MemberSpace> after) {
+
+    /** If the current values take at least this percentage of the quota, the database will soon be full again. */
+    private static final double MUCH = 60;
+
+    String text() {
+        MemberSpace now = largest(after);
+        long history = largest(before).used() - now.used();
+        String taken = "old values took %s, present values take %s"
+                .formatted(MemberSpace.sizeText(Math.max(0, history)), MemberSpace.sizeText(now.used()));
+        if (now.full().filter(percent -> percent >= MUCH).isPresent()) {
+            return taken
+                    + ": it will soon be full again unless keys are deleted or quota-backend-bytes is raised on every"
+                    + " member";
+        }
+        return taken + ": it fills again as old values gather, unless members compact by themselves"
+                + " (auto-compaction-retention: 1h) or compaction --keep N runs regularly";
+    }
+
+    private static MemberSpace largest(List<MemberSpace> members) {
+        return members.stream().max(Comparator.comparingLong(MemberSpace::used)).orElseThrow();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.quorate.feature.admin.space;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Saves a verified snapshot on this machine before the history is compacted, so that no old values are lost. */
+final class SaveFullDatabase implements Step {
+
+    private final RunningCluster cluster;
+    private final Path file;
+    private final SnapshotTaker snapshots;
+    private boolean done;
+
+    SaveFullDatabase(RunningCluster cluster, Path file, SnapshotTaker snapshots) {
+        this.cluster = cluster;
+        this.file = file;
+        this.snapshots = snapshots;
+    }
+
+    @Override
+    public String title() {
+        return "save snapshot";
+    }
+
+    @Override
+    public String target() {
+        return cluster.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        if (done) {
+            return StepState.done("saved as " + file);
+        }
+        long size = size(cluster.look());
+        long free = free();
+        if (free < size) {
+            return StepState.blocked(
+                    "the snapshot takes %s, and %s has %s free"
+                            .formatted(MemberSpace.sizeText(size), existing(), MemberSpace.sizeText(free)),
+                    "name a file on another disk by --snapshot FILE, or add --no-snapshot");
+        }
+        return StepState.needed(
+                "what is compacted next cannot be had back",
+                List.of(Change.varying(MemberSpace.sizeText(size) + " into " + file, file.toString())));
+    }
+
+    private static long size(ClusterState state) {
+        return state.members().stream()
+                .flatMap(member -> member.status().stream())
+                .mapToLong(status -> status.dbSize())
+                .max()
+                .orElse(0);
+    }
+
+    private long free() {
+        try {
+            return Files.getFileStore(existing()).getUsableSpace();
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot look at %s: %s".formatted(existing(), e.getMessage()));
+        }
+    }
+
+    /** The nearest parent directory that exists. */
+    private Path existing() {
+        Path folder = file.toAbsolutePath().getParent();
+        while (folder != null && !Files.isDirectory(folder)) {
+            folder = folder.getParent();
+        }
+        return folder == null ? Path.of("/") : folder;
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        try {
+            Path folder = file.toAbsolutePath().getParent();
+            if (folder != null) {
+                PrivateFiles.createFolder(folder);
+            }
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot make the folder of %s: %s".formatted(file, e.getMessage()));
+        }
+        try (EtcdClient client = cluster.connect()) {
+            snapshots.save(client, file);
+        }
+        done = true;
+    }
+
+    @Override
+    public List<String> notes() {
+        return List.of("the snapshot is " + file);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.quorate.feature.admin.space;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.runner.ApiOperationRunner;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.health.ClusterState;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Runs {@code space recover} if it is needed, and reports what took the space. */
+final class SpaceRecovery {
+
+    private static final DateTimeFormatter TIMESTAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final SpaceSurvey survey;
+    private final PolicyFlags policies;
+    private final SnapshotPlace snapshots;
+    private final Supplier<ApiOperationRunner> operations;
+
+    /**
+     * Where snapshots are saved, and what saves them.
+     *
+     * @param clock for the time in their names
+     */
+    record SnapshotPlace(Sessions sessions, QuorateHome home, Clock clock, SnapshotTaker taker) {
+
+        Path file(long clusterId) {
+            Path folder = sessions.current().cluster().map(home::cluster).orElseGet(() -> home.seen(clusterId));
+            return folder.resolve("snapshots").resolve("full-" + TIMESTAMP.format(clock.instant()) + ".db");
+        }
+    }
+
+    SpaceRecovery(
+            SpaceSurvey survey,
+            PolicyFlags policies,
+            SnapshotPlace snapshots,
+            Supplier<ApiOperationRunner> operations) {
+        this.survey = survey;
+        this.policies = policies;
+        this.snapshots = snapshots;
+        this.operations = operations;
+    }
+
+    void run(Invocation line) throws Exception {
+        long keep = line.get(SpaceCommands.KEEP);
+        if (keep < 1) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--keep " + keep + ": the newest revision cannot be compacted",
+                    "--keep 1 keeps the present values only");
+        }
+        ClusterState state = survey.state();
+        List<MemberSpace> before = survey.members(state);
+        if (!SpaceReport.exceeded(state) && !SpaceReport.nearlyFull(before)) {
+            line.note("nothing to recover: NOSPACE is not raised, and no database is nearly full");
+            return;
+        }
+        DefragPolicy policy = policies.policy(line, state, DefragRule.SCARCE);
+        operations.get().run(line, new RecoverSpace(file(line, state), snapshots.taker(), keep, policy));
+        if (!line.dryRun()) {
+            tell(line, before);
+        }
+    }
+
+    private Optional<Path> file(Invocation line, ClusterState state) {
+        if (line.get(SpaceCommands.NO_SNAPSHOT)) {
+            return Optional.empty();
+        }
+        return Optional.of(line.get(SpaceCommands.SNAPSHOT).orElseGet(() -> snapshots.file(state.clusterId())));
+    }
+
+    private void tell(Invocation line, List<MemberSpace> before) throws InterruptedException {
+        SpaceReport report = survey.report();
+        line.print(new SpaceView(report));
+        line.note("history was compacted; no current key was lost");
+        line.note(new RecoveredSpace(before, report.members()).text());
+    }
+}

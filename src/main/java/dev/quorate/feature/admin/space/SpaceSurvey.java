@@ -1,0 +1,105 @@
+package dev.quorate.feature.admin.space;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.session.Connections;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.LeaseCount;
+import dev.quorate.session.health.MemberQuotas;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.ProbeTimeouts;
+import dev.quorate.session.health.SizeLog;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Finds out how full the databases of the session's cluster are, and what fills them. */
+final class SpaceSurvey {
+
+    private static final int LEASES_CHECKED = 500;
+
+    private final Sessions sessions;
+    private final Connections connections;
+    private final SizeLog sizes;
+
+    SpaceSurvey(Sessions sessions, Connections connections, SizeLog sizes) {
+        this.sessions = sessions;
+        this.connections = connections;
+        this.sizes = sizes;
+    }
+
+    /** @throws OperatorException if no member reports its status */
+    ClusterState state() throws InterruptedException {
+        ProbeTimeouts time = ProbeTimeouts.within(sessions.current().etcd().timeouts());
+        ProbeResult look = ClusterProbe.look(connections.client(), time);
+        if (look instanceof ClusterState state
+                && state.members().stream().anyMatch(member -> member.status().isPresent())) {
+            sizes.add(state);
+            return state;
+        }
+        throw new OperatorException(look.refusal().orElseGet(() -> reason(look)));
+    }
+
+    private static Failure reason(ProbeResult look) {
+        Optional<Failure> first = switch (look) {
+            case ClusterState state ->
+                state.members().stream()
+                        .flatMap(member -> member.failure().stream())
+                        .findFirst();
+            case ProbeResult.Nothing nothing ->
+                nothing.replies().stream()
+                        .flatMap(reply -> reply.failure().stream())
+                        .findFirst();
+        };
+        return first.orElseGet(() -> Failure.of(ExitCode.BAD_CONNECTION, "no member reports its database")
+                .withHint("status shows what each endpoint says"));
+    }
+
+    /** The quotas in bytes of the members that report them, by endpoint. */
+    Map<Endpoint, Long> quotas(ClusterState state) throws InterruptedException {
+        Timeouts timeouts = sessions.current().etcd().timeouts();
+        return MemberQuotas.of(connections.client(), state, timeouts.dial());
+    }
+
+    List<MemberSpace> members(ClusterState state) throws InterruptedException {
+        Map<Endpoint, Long> quotas = quotas(state);
+        return state.members().stream()
+                .flatMap(member -> MemberSpace.of(member, quotas).stream())
+                .toList();
+    }
+
+    SpaceReport report() throws InterruptedException {
+        ClusterState state = state();
+        List<String> silent = state.members().stream()
+                .filter(member -> member.status().isEmpty())
+                .map(MemberState::name)
+                .toList();
+        return new SpaceReport(
+                state,
+                members(state),
+                silent,
+                permitted(KeySample::of).orElse(KeySample.NONE),
+                permitted(asked -> LeaseCount.of(asked, LEASES_CHECKED)),
+                Growth.of(sizes.of(state.clusterId())));
+    }
+
+    /** Asks the cluster; empty if that fails, for example because the user may not read all keys or there is no quorum. */
+    private <T> Optional<T> permitted(Function<EtcdClient, T> question) {
+        try {
+            return Optional.of(question.apply(connections.client()));
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package dev.quorate.feature.admin.space;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.GoText;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Shows a row for each member, then what takes up the space and what to do next. Fits into 80 columns. */
+record SpaceView(SpaceReport report) implements View {
+
+    private static final List<String> COLUMNS = List.of("member", "size", "in use", "free", "quota", "full");
+    private static final int KEY_WIDTH = 44;
+
+    @Override
+    public Tree tree() {
+        Tree.Builder fields = Tree.fields()
+                .put(
+                        "members",
+                        Tree.array(
+                                report.members().stream().map(SpaceView::tree).toList()))
+                .put(
+                        "prefixes",
+                        Tree.array(report.keys().groups().stream()
+                                .map(SpaceView::tree)
+                                .toList()))
+                .put(
+                        "rewritten_keys",
+                        Tree.array(report.keys().rewritten().stream()
+                                .map(key -> Tree.fields()
+                                        .put("key", key.key().text())
+                                        .put("version", key.version())
+                                        .build())
+                                .toList()));
+        report.leases()
+                .ifPresent(leases -> fields.put("leases", leases.all()).put("leases_without_keys", leases.unused()));
+        report.growth()
+                .ifPresent(growth -> fields.put("bytes_per_day", growth.bytesPerDay())
+                        .put("revisions_per_day", growth.revisionsPerDay()));
+        return fields.put("next", report.next()).build();
+    }
+
+    private static Tree tree(MemberSpace member) {
+        Tree.Builder fields = Tree.fields()
+                .put("name", member.member())
+                .put("db_size", member.size())
+                .put("db_size_in_use", member.used());
+        member.quota().ifPresent(quota -> fields.put("db_quota", quota));
+        return fields.build();
+    }
+
+    private static Tree tree(KeyGroup group) {
+        return Tree.fields()
+                .put("prefix", group.prefix().text())
+                .put("keys", group.count())
+                .put("estimated_bytes", group.bytes())
+                .build();
+    }
+
+    @Override
+    public Table table() {
+        return Table.leftAligned(
+                        COLUMNS, report.members().stream().map(SpaceView::row).toList())
+                .withCaption(String.join("\n", caption()));
+    }
+
+    private static List<String> row(MemberSpace member) {
+        return List.of(
+                member.member(),
+                ByteSize.text(member.size()),
+                ByteSize.text(member.used()),
+                percent(member.fragmented()),
+                member.quota().map(ByteSize::text).orElse("unknown"),
+                member.full().map(SpaceView::percent).orElse("unknown"));
+    }
+
+    private static String percent(double value) {
+        return Math.round(value) + "%";
+    }
+
+    private List<String> caption() {
+        List<String> lines = new ArrayList<>();
+        if (!report.keys().groups().isEmpty()) {
+            lines.add("most data, as estimated from a few values:");
+            report.keys().groups().forEach(group -> lines.add(line(group)));
+        }
+        if (!report.keys().rewritten().isEmpty()) {
+            lines.add("keys written most often since they were created:");
+            report.keys().rewritten().forEach(key -> lines.add(line(key.key(), key.version() + " times")));
+        }
+        report.leases().filter(leases -> leases.all() > 0).ifPresent(leases -> lines.add(leases.text()));
+        report.growth().ifPresent(growth -> lines.add(growth.text()));
+        if (!report.next().isEmpty()) {
+            lines.add("next: " + report.next());
+        }
+        return lines;
+    }
+
+    private static String line(KeyGroup group) {
+        String size = String.format(
+                Locale.ROOT,
+                "%s in %,d key%s",
+                ByteSize.text(group.bytes()),
+                group.count(),
+                group.count() == 1 ? "" : "s");
+        return line(group.prefix(), size);
+    }
+
+    private static String line(Bytes key, String what) {
+        String shown = Quoting.shown(key.unsafeArray());
+        String cut = shown.length() > KEY_WIDTH ? shown.substring(0, KEY_WIDTH - 3) + "..." : shown;
+        return ("  %-" + KEY_WIDTH + "s  %s").formatted(cut, what);
+    }
+
+    @Override
+    public boolean tabular() {
+        return true;
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        table().writeLines(out);
+        caption().forEach(out::line);
+    }
+
+    @Override
+    public void fields(LineSink out) {
+        table().writeFields(out);
+        out.line("\"next\" : " + GoText.quote(report.next()));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.quorate.feature.admin.space;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.Connections;
+import java.util.List;
+import java.util.Optional;
+
+/** The command {@code tree}. */
+final class TreeCommands implements CommandGroup {
+
+    private static final Argument<Optional<String>> PREFIX =
+            Argument.optional("prefix", ValueTypes.KEY, "beginning of the keys; all keys by default");
+    private static final Flag<Integer> DEPTH = Flag.value("depth", ValueTypes.COUNT, 8, "maximum number of levels");
+    private static final Flag<Integer> LINES = Flag.value("lines", ValueTypes.COUNT, 40, "maximum number of lines");
+
+    private final Connections connections;
+
+    TreeCommands(Connections connections) {
+        this.connections = connections;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("tree", "Shows the keys below a prefix as a tree, with their number and size")
+                .group("Keys")
+                .answeredByMembers()
+                .details("""
+                                The prefixes with the most data are opened first, so the tree shows what fills the database. Sizes \
+                                are estimated from a few values of each prefix. Works without a quorum.
+
+                                  tree
+                                  tree /registry/ --depth 2
+                                """)
+                .arguments(PREFIX)
+                .flags(DEPTH, LINES)
+                .runs(this::tree));
+    }
+
+    private void tree(Invocation line) {
+        Bytes prefix = Bytes.of(line.get(PREFIX).orElse(""));
+        line.print(new KeyTreeView(KeyTree.of(connections.client().keys(), prefix, line.get(DEPTH), line.get(LINES))));
+    }
+}

@@ -1,0 +1,178 @@
+package dev.quorate.feature.data.kube;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.KeyValue;
+import dev.quorate.adapter.etcd.Keys;
+import dev.quorate.adapter.etcd.RangePages;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Nearest;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.format.kubernetes.KubeObject;
+import dev.quorate.format.kubernetes.KubeValue;
+import dev.quorate.kernel.output.Quoting;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/**
+ * The keys of a Kubernetes cluster. They are read from one member, so that no quorum is needed.
+ *
+ * @param prefix of all keys; a slash is added to its end if there is none
+ * @param revision to read at, 0 for the newest
+ */
+record KubeRegistry(Keys keys, String prefix, long revision) {
+    private static final int NAMESPACES_NAMED = 5;
+
+    KubeRegistry {
+        prefix = prefix.endsWith("/") ? prefix : prefix + "/";
+    }
+
+    /** @param namespace empty for an object that belongs to none */
+    record ObjectName(String namespace, String name) {}
+
+    /** Every key whose name continues with {@code path} after the prefix. The caller closes the result. */
+    RangePages below(String path) {
+        return keys.pages(request(range(path)));
+    }
+
+    /** The names of the first {@code most} objects whose keys continue with {@code path}. No values are read. */
+    List<ObjectName> namesBelow(String path, int most) {
+        return keys.range(request(range(path)).withLimit(most).withKeysOnly(true)).keyValues().stream()
+                .map(this::nameOf)
+                .toList();
+    }
+
+    KubeResource resourceOf(KeyValue stored) {
+        return KubeResource.ofKey(path(stored));
+    }
+
+    ObjectName nameOf(KeyValue stored) {
+        String[] parts =
+                path(stored).substring(resourceOf(stored).path().length()).split("/", 3);
+        return new ObjectName(parts.length == 3 ? parts[1] : "", parts[parts.length - 1]);
+    }
+
+    KubeValue decode(KeyValue stored) {
+        return KubeValue.of(stored, prefix).orElseGet(() -> new KubeValue.Unreadable("unknown format"));
+    }
+
+    /** @throws OperatorException unless {@code word} names exactly one resource that has objects */
+    KubeResource resource(String word) {
+        KubeResource literal = new KubeResource(word);
+        if (first(range(word + "/")).map(this::resourceOf).equals(Optional.of(literal))) {
+            return literal;
+        }
+        List<KubeResource> all = resources();
+        List<KubeResource> called =
+                all.stream().filter(each -> each.isCalled(word)).toList();
+        if (called.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.MISSING,
+                    "no objects of a resource " + Quoting.of(word) + " are stored",
+                    Nearest.to(word, names(all))
+                            .map(near -> "did you mean " + near + "?")
+                            .orElse("kube ls lists the resources"));
+        }
+        // As in kubectl, a built-in resource comes before custom ones of the same name.
+        return called.stream()
+                .filter(each -> called.size() == 1 || each.isCustom() == word.contains("."))
+                .findFirst()
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS,
+                        "several resources are called " + Quoting.of(word),
+                        "name one of " + String.join(", ", names(called))));
+    }
+
+    private static List<String> names(List<KubeResource> resources) {
+        return resources.stream().map(KubeResource::name).toList();
+    }
+
+    /** Reads one key of each resource. */
+    List<KubeResource> resources() {
+        requireAny();
+        Set<KubeResource> found = new LinkedHashSet<>();
+        Optional<KeyValue> next = first(range(""));
+        while (next.isPresent()) {
+            KubeResource resource = resourceOf(next.get());
+            found.add(resource);
+            KeyRange objects = range(resource.path() + "/");
+            Bytes after = objects.contains(next.get().key())
+                    ? objects.end()
+                    : KeyRange.after(next.get().key());
+            next = first(KeyRange.between(after, range("").end()));
+        }
+        return List.copyOf(found);
+    }
+
+    /** @throws OperatorException if no key has the prefix */
+    void requireAny() {
+        if (first(range("")).isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.MISSING,
+                    "no keys of Kubernetes below " + Quoting.of(prefix),
+                    "if the API server has an --etcd-prefix, give the same here; tree shows the keys");
+        }
+    }
+
+    /**
+     * An object. As in kubectl, {@code namespace} is ignored for resources that have none.
+     *
+     * @throws OperatorException if it does not exist or cannot be decoded
+     */
+    KubeObject object(KubeResource resource, String namespace, String name) {
+        KeyValue stored = Stream.of(namespace + "/" + name, name)
+                .map(rest -> KeyRange.single(Bytes.of(prefix + resource.path() + "/" + rest)))
+                .flatMap(key -> keys.range(request(key)).keyValues().stream())
+                .findFirst()
+                .orElseThrow(() -> missing(resource, name));
+        String key = Quoting.of(stored.key().unsafeArray());
+        return switch (decode(stored)) {
+            case KubeObject object -> object;
+            case KubeValue.Unreadable(String reason) ->
+                throw OperatorException.of(
+                        ExitCode.BAD_FEATURE,
+                        "cannot decode " + key + ": " + reason,
+                        "to see its bytes: get " + key + " --hex");
+        };
+    }
+
+    private OperatorException missing(KubeResource resource, String name) {
+        try (RangePages all = keys.pages(request(range(resource.path() + "/")).withKeysOnly(true))) {
+            String elsewhere = StreamSupport.stream(all.keyValues().spliterator(), false)
+                    .map(this::nameOf)
+                    .filter(each -> each.name().equals(name))
+                    .limit(NAMESPACES_NAMED)
+                    .map(each -> "-n " + Quoting.of(each.namespace()))
+                    .collect(Collectors.joining(" or "));
+            return OperatorException.of(
+                    ExitCode.MISSING,
+                    Quoting.of(resource.name() + "/" + name) + " not found",
+                    elsewhere.isEmpty()
+                            ? "kube ls " + Quoting.of(resource.name()) + " lists the objects"
+                            : "it is in another namespace: use " + elsewhere);
+        }
+    }
+
+    private Optional<KeyValue> first(KeyRange range) {
+        return keys.range(request(range).withLimit(1).withKeysOnly(true)).keyValues().stream()
+                .findFirst();
+    }
+
+    private String path(KeyValue stored) {
+        return stored.key().word().substring(prefix.length());
+    }
+
+    private KeyRange range(String path) {
+        return KeyRange.prefix(Bytes.of(prefix + path));
+    }
+
+    private RangeRequest request(KeyRange range) {
+        return RangeRequest.of(range).withRevision(revision).withSerializable(true);
+    }
+}

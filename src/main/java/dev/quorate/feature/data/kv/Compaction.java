@@ -1,0 +1,174 @@
+package dev.quorate.feature.data.kv;
+
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.session.Connections;
+import dev.quorate.session.NewestRevision;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.health.SizeLog;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Compacts the history up to a given revision, or to one that is computed from how much history to keep. If neither is given
+ * at a prompt, the error message names the newest revision.
+ */
+final class Compaction {
+
+    static final Argument<Optional<Long>> REVISION = Argument.optional(
+            "revision",
+            ValueTypes.DECIMAL.named("revision").completing(CompletionKind.REVISION),
+            "the oldest revision to keep");
+    static final Flag<Optional<Long>> KEEP =
+            Flag.optional("keep", ValueTypes.DECIMAL.named("revisions"), "how many of the newest revisions to keep");
+    static final Flag<Optional<Duration>> OLDER =
+            Flag.optional("older", ValueTypes.DURATION, "compacts what is older than that: 1h");
+    static final Flag<Boolean> PHYSICAL =
+            Flag.bool("physical", "wait until the old revisions are gone from the database");
+
+    static final String DETAILS = """
+            Old values of keys can no longer be read afterwards; present values stay. The space is free for new data, the file \
+            does not shrink: defrag does that.
+
+              compaction 5000          # revision 5000 is the oldest to keep
+              compaction --keep 1000   # keeps the newest 1000 revisions
+              compaction --older 1h    # keeps the last hour
+
+            etcd does not record when a revision was made. Consoles that are open note the revision every five minutes, and \
+            --older goes by the last note that is old enough; where there is none it does nothing and says so.
+            """;
+
+    private final Connections connections;
+    private final Sessions sessions;
+    private final SizeLog sizes;
+
+    Compaction(Connections connections, Sessions sessions, SizeLog sizes) {
+        this.connections = connections;
+        this.sessions = sessions;
+        this.sizes = sizes;
+    }
+
+    static Effect effect(Values line) {
+        return given(line) > 0 ? Effect.DESTROYS : Effect.READS;
+    }
+
+    private static long given(Values line) {
+        return Stream.of(line.get(REVISION), line.get(KEEP), line.get(OLDER))
+                .filter(Optional::isPresent)
+                .count();
+    }
+
+    /** @throws OperatorException unless exactly one of {@code <revision>}, {@code --keep} and {@code --older} is given */
+    static void requireExtent(Values line) {
+        if (given(line) == 0) {
+            throw missing("compaction --keep 1000 keeps the newest 1000 revisions");
+        }
+        requireOneExtent(line);
+    }
+
+    private static void requireOneExtent(Values line) {
+        if (given(line) > 1) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "<revision>, --keep and --older each say how far to compact: only one of them can be given");
+        }
+        if (line.get(KEEP).filter(count -> count < 1).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--keep " + line.get(KEEP).get() + ": the newest revision cannot be compacted",
+                    "--keep 1 keeps the present values only");
+        }
+        if (line.get(OLDER).filter(age -> !age.isPositive()).isPresent()) {
+            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "--older must be more than 0", "for example --older 1h");
+        }
+    }
+
+    private static OperatorException missing(String hint) {
+        return OperatorException.of(
+                ExitCode.BAD_ARGUMENTS, "compaction needs <revision>, the oldest to keep, or --keep or --older", hint);
+    }
+
+    void run(Invocation line) throws InterruptedException {
+        requireOneExtent(line);
+        Optional<Long> named = line.get(REVISION);
+        if (named.isPresent()) {
+            line.print(compact(named.get(), line.get(PHYSICAL)));
+            return;
+        }
+        long revision = derived(line);
+        if (revision < 1) {
+            line.note("nothing to compact: there are not so many revisions yet");
+            return;
+        }
+        if (line.dryRun()) {
+            line.note("would compact up to revision " + revision);
+            return;
+        }
+        compactUnlessDone(line, revision);
+    }
+
+    private CompactionView compact(long revision, boolean physical) {
+        return new CompactionView(connections.client().keys().compact(revision, physical), revision);
+    }
+
+    /** Compacts, or reports that there is nothing to compact because the revision is already compacted. */
+    private void compactUnlessDone(Invocation line, long revision) {
+        try {
+            line.print(compact(revision, line.get(PHYSICAL)));
+        } catch (OperatorException e) {
+            if (e.failure().refusal() != Refusal.COMPACTED) {
+                throw e;
+            }
+            line.note("nothing to compact: revision " + revision + " is the oldest already, or gone");
+        }
+    }
+
+    private long derived(Invocation line) throws InterruptedException {
+        Duration deadline = sessions.current().etcd().timeouts().dial();
+        Optional<ResponseHeader> newest = NewestRevision.header(connections.client(), deadline);
+        Optional<Long> keep = line.get(KEEP);
+        Optional<Duration> older = line.get(OLDER);
+        if (keep.isEmpty() && older.isEmpty()) {
+            throw missing(newest.map(ResponseHeader::revision)
+                    .map(revision -> "the newest is %d: compaction %d keeps the present values only"
+                            .formatted(revision, revision))
+                    .orElse("status shows the newest revision"));
+        }
+        ResponseHeader now = newest.orElseThrow(() -> OperatorException.of(
+                ExitCode.BAD_CONNECTION, "no member reports the newest revision", "status shows who answers"));
+        return keep.isPresent() ? now.revision() - keep.get() + 1 : before(older.orElseThrow(), now, line);
+    }
+
+    private long before(Duration age, ResponseHeader now, Invocation line) {
+        SizeLog.Entry entry = sizes.before(now.clusterId(), age)
+                .filter(found -> found.revision() <= now.revision())
+                .orElseThrow(() -> unknown(age, now));
+        line.note(
+                "revision %d was the newest at %s, as a console noted then".formatted(entry.revision(), entry.time()));
+        return entry.revision();
+    }
+
+    private OperatorException unknown(Duration age, ResponseHeader now) {
+        String since = sizes.of(now.clusterId()).stream()
+                .findFirst()
+                .map(first -> "notes of this cluster begin at " + first.time())
+                .orElse("no console has noted any of this cluster yet");
+        return OperatorException.of(
+                ExitCode.ERROR,
+                "it is not known which revision was the newest %s ago: etcd does not record times, and %s"
+                        .formatted(DurationText.text(age), since),
+                "use --keep REVISIONS (the newest is %d), or try again later: an open console notes the revision every five minutes"
+                        .formatted(now.revision()));
+    }
+}

@@ -1,0 +1,100 @@
+package dev.quorate.feature.data.kv;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.session.Connections;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.undo.KeyChanges;
+import dev.quorate.session.undo.KeyChangesView;
+import dev.quorate.session.undo.UndoJournal;
+import java.util.List;
+
+/** {@code kv history|diff|revert}: shows and restores earlier versions of keys, which etcd keeps until they are compacted. */
+public final class KeyHistoryCommands implements CommandGroup {
+
+    private static final String GROUP = "Keys";
+    private static final ValueType<Long> REVISION =
+            ValueTypes.DECIMAL.named("revision").completing(CompletionKind.REVISION);
+
+    private static final Argument<String> KEY = Argument.required("key", ValueTypes.KEY, "the key");
+    private static final Argument<List<String>> PREFIX = Argument.oneOrMore(
+            "prefix", ValueTypes.KEY, "what the keys begin with; \"\" for all. The second revision may come before it");
+    private static final Flag<Long> LIMIT =
+            Flag.value("limit", ValueTypes.DECIMAL, 100L, "maximum number of versions, the newest");
+    private static final Flag<List<Long>> REVISIONS =
+            Flag.list("rev", REVISION, "the revision to compare with now, or two to compare with each other");
+
+    private final Connections connections;
+    private final Sessions sessions;
+    private final Reversion reversion;
+
+    public KeyHistoryCommands(Connections connections, Sessions sessions, UndoJournal journal) {
+        this.connections = connections;
+        this.sessions = sessions;
+        this.reversion = new Reversion(connections, journal);
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                command("kv history", "Shows every version of a key that etcd still has")
+                        .details("""
+                                Deletions too. etcd keeps no times, and forgets old versions when it is compacted: then the
+                                revision is shown from which on there is a history.
+
+                                  kv history /app/limit
+                                """)
+                        .arguments(KEY)
+                        .flags(LIMIT)
+                        .runs(this::history),
+                command("kv diff", "Shows how keys differ between two revisions, or a revision and now")
+                        .details("""
+                                - is what was there, + what came in its place.
+
+                                  kv diff --rev 41 /app/
+                                  kv diff --rev 41 57 /app/
+                                """)
+                        .arguments(PREFIX)
+                        .flags(REVISIONS)
+                        .inScripts(KeyHistoryCommands::revisions)
+                        .runs(this::diff),
+                Reversion.declaration().group(GROUP).answeredByMembers().runs(reversion::run));
+    }
+
+    private static CommandSpec.Builder command(String words, String summary) {
+        return CommandSpec.named(words, summary).group(GROUP).answeredByMembers();
+    }
+
+    private void history(Invocation line) throws InterruptedException {
+        int limit = Math.toIntExact(Math.clamp(line.get(LIMIT), 1, 100_000));
+        KeyHistory.Found found = KeyHistory.of(
+                connections.client(),
+                Bytes.of(line.get(KEY)),
+                limit,
+                sessions.current().etcd().timeouts().command());
+        line.print(new KeyHistoryView(found, line.hex(), line.format() == OutputFormat.AUTO));
+        found.remarks().forEach(line::note);
+    }
+
+    private void diff(Invocation line) {
+        KeyChanges.Source changes = revisions(line)
+                .changes(connections.client().keys(), line.get(PREFIX).getLast());
+        try (KeyChanges open = changes.open()) {
+            line.print(new KeyChangesView(open, line.hex()));
+        }
+    }
+
+    private static RevisionPair revisions(Values line) {
+        List<String> words = line.get(PREFIX);
+        return RevisionPair.of(line.get(REVISIONS), words.subList(0, words.size() - 1));
+    }
+}

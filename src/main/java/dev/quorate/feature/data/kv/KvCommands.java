@@ -1,0 +1,125 @@
+package dev.quorate.feature.data.kv;
+
+import dev.quorate.adapter.etcd.DeleteRequest;
+import dev.quorate.adapter.etcd.DeleteResponse;
+import dev.quorate.adapter.etcd.Leases;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.adapter.etcd.PutResponse;
+import dev.quorate.adapter.etcd.RangePages;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.TxnRequest;
+import dev.quorate.adapter.etcd.TxnResponse;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.session.Connections;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.health.SizeLog;
+import dev.quorate.session.undo.UndoJournal;
+import dev.quorate.session.view.RangeView;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands {@code get}, {@code put}, {@code del}, {@code txn} and {@code compaction}. */
+public final class KvCommands implements CommandGroup {
+
+    private static final String GROUP = "Keys";
+
+    private final Connections connections;
+    private final UndoJournal journal;
+    private final DeletionGuard deletions;
+    private final UndoOffers offers;
+    private final Compaction compaction;
+    private final DivergenceGuard divergence;
+
+    /**
+     * @param sizes the log of revisions that {@code compaction --older} uses
+     * @param journal records the writes that {@code kv revert --last} undoes
+     */
+    public KvCommands(Connections connections, Sessions sessions, SizeLog sizes, UndoJournal journal) {
+        this.connections = connections;
+        this.journal = journal;
+        this.offers = new UndoOffers(connections, journal);
+        this.deletions = new DeletionGuard(connections, sessions);
+        this.compaction = new Compaction(connections, sessions, sizes);
+        this.divergence = new DivergenceGuard(connections, sessions);
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                GetLine.declaration().group(GROUP).answeredByMembers().runs(this::get),
+                PutLine.declaration()
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.WRITES)
+                        .runs(this::put),
+                DeleteLine.declaration().group(GROUP).answeredByMembers().runs(this::delete),
+                TxnLine.declaration()
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.DESTROYS)
+                        .runs(this::transact),
+                CommandSpec.named("compaction", "Compacts the history up to a revision")
+                        .sends("KV.Compact")
+                        .alias("compact")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.DESTROYS, Compaction::effect)
+                        .details(Compaction.DETAILS)
+                        .inScripts(Compaction::requireExtent)
+                        .arguments(Compaction.REVISION)
+                        .flags(Compaction.KEEP, Compaction.OLDER, Compaction.PHYSICAL)
+                        .runs(compaction::run));
+    }
+
+    private void get(Invocation line) {
+        RangeRequest request = GetLine.request(line);
+        RangeView.Lines lines = GetLine.lines(line, line.format());
+        try (RangePages pages = connections.client().keys().pages(request)) {
+            line.print(new RangeView(pages, lines, line.hex()));
+            GetLine.requireFound(line, pages);
+        }
+    }
+
+    private void put(Invocation line) {
+        PutRequest request = PutLine.request(line, () -> PutLine.all(line.input()));
+        Optional<Long> ttl = PutLine.timeToLive(line);
+        if (ttl.isPresent()) {
+            request = request.withLease(lease(ttl.get(), line));
+        }
+        PutResponse response = connections.client().keys().put(request);
+        line.print(new PutView(journal.recorded(response, request), line.hex()));
+        PutLine.remark(line).ifPresent(line::note);
+        offers.afterPut(line, request.key());
+    }
+
+    private long lease(long ttl, Invocation line) {
+        Leases.Granted granted = connections.client().leases().grant(ttl, 0);
+        line.note(String.format("granted lease %016x with a TTL of %d s for the key", granted.id(), granted.ttl()));
+        return granted.id();
+    }
+
+    private void delete(Invocation line) {
+        if (DeleteLine.rangeUnsaid(line)) {
+            line.note(DeleteLine.RANGE_NOTE);
+        }
+        DeleteRequest request = DeleteLine.request(line);
+        if (line.dryRun()) {
+            line.print(new DeletionView(Deletion.of(connections.client().keys(), request.range()), line.hex()));
+            return;
+        }
+        deletions.before(line, request.range());
+        DeleteResponse response = connections.client().keys().delete(request);
+        line.print(new DeleteView(journal.recorded(response, request), line.hex()));
+        offers.afterDelete(line, request.range(), response);
+    }
+
+    private void transact(Invocation line) throws InterruptedException {
+        TxnRequest request = TxnLine.request(line);
+        divergence.before(line, request);
+        TxnResponse response = connections.client().keys().transact(request);
+        line.print(new TxnView(journal.recorded(response, request), line.hex()));
+    }
+}

@@ -1,0 +1,21 @@
+package dev.quorate.feature.data.kv;
+
+import dev.quorate.feature.Feature;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.EditorProgram;
+import dev.quorate.session.undo.UndoJournal;
+import java.util.List;
+
+/** Commands that read, write and compact keys, and show their history. */
+public record KvFeature(SharedServices shared) implements Feature {
+
+    @Override
+    public List<CommandGroup> commands() {
+        UndoJournal journal = new UndoJournal(shared.home(), shared.sessions(), shared.clock());
+        return List.of(
+                new KvCommands(shared.connections(), shared.sessions(), shared.sizes(), journal),
+                new EditCommands(new KeyEdit(shared.connections(), journal, EditorProgram.in(shared.environment()))),
+                new KeyHistoryCommands(shared.connections(), shared.sessions(), journal));
+    }
+}

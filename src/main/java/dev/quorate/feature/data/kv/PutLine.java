@@ -1,0 +1,145 @@
+package dev.quorate.feature.data.kv;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Secrecy;
+import dev.quorate.kernel.command.ValueFile;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.output.Quoting;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The arguments and flags of {@code put}. */
+final class PutLine {
+
+    private static final Argument<String> KEY = Argument.required("key", ValueTypes.KEY, "the key to write");
+    private static final Argument<Optional<String>> VALUE = Argument.optional(
+            "value",
+            ValueTypes.DATA.completing(CompletionKind.VALUE),
+            "its value, or @./FILE; read from standard input where missing");
+    private static final Flag<Optional<String>> FILE =
+            Flag.optional("from-file", ValueTypes.FILE, "file whose content is the value");
+    private static final Flag<Long> LEASE =
+            Flag.value("lease", ValueTypes.LEASE, 0L, "lease ID (hexadecimal) to attach to the key");
+    private static final Flag<Long> TTL =
+            Flag.value("ttl", ValueTypes.INT64, 0L, "time to live in seconds: grants a lease for the key");
+    private static final Flag<Boolean> PREVIOUS = Flag.bool("prev-kv", "return the previous key-value pair");
+    private static final Flag<Boolean> IGNORE_VALUE = Flag.bool("ignore-value", "keep the key's current value");
+    private static final Flag<Boolean> IGNORE_LEASE = Flag.bool("ignore-lease", "keep the key's current lease");
+
+    /** Maximum size of a value from standard input, in bytes. It is more than etcd accepts, and fits into memory. */
+    private static final int LARGEST_VALUE = 128 << 20;
+
+    private PutLine() {}
+
+    static CommandSpec.Builder declaration() {
+        return CommandSpec.named("put", "Puts a key into the store")
+                .sends("KV.Put")
+                .details("""
+                        In the console and in scripts, a path after @ stores the content of that file. It must begin with \
+                        ./, ../, ~/ or / and have no quotes; any other value is stored as it is, also @env:NAME and \
+                        @ask:QUESTION. From a shell, use \
+                        --from-file. Tab after the key offers its present value.
+                        """)
+                .example("put /app/limit 100")
+                .example("put /app/config @./config.json")
+                .example("put /app/session ann --ttl 60")
+                .arguments(KEY, VALUE)
+                .flags(FILE, LEASE, TTL, PREVIOUS, IGNORE_VALUE, IGNORE_LEASE)
+                .readsInput();
+    }
+
+    /** @param input supplies the value if {@code line} has none */
+    static PutRequest request(Values line, Supplier<Bytes> input) {
+        Contradiction.refuseBoth(line.given(TTL), "--ttl", line.given(LEASE), "--lease");
+        Contradiction.refuseBoth(line.given(TTL), "--ttl", line.get(IGNORE_LEASE), "--ignore-lease");
+        return new PutRequest(
+                Bytes.of(line.get(KEY)),
+                value(line, input),
+                line.get(LEASE),
+                line.get(PREVIOUS),
+                line.get(IGNORE_VALUE),
+                line.get(IGNORE_LEASE));
+    }
+
+    /** The value of {@code --ttl} in seconds, if it is given. */
+    static Optional<Long> timeToLive(Values line) {
+        return line.given(TTL) ? Optional.of(line.get(TTL)) : Optional.empty();
+    }
+
+    private static Bytes value(Values line, Supplier<Bytes> input) {
+        Optional<String> word = line.get(VALUE);
+        Contradiction.refuseBoth(line.given(FILE), "--from-file", word.isPresent(), "a value");
+        Contradiction.refuseBoth(line.given(FILE), "--from-file", line.get(IGNORE_VALUE), "--ignore-value");
+        if (line.get(IGNORE_VALUE)) {
+            if (word.isPresent()) {
+                throw OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS,
+                        "--ignore-value keeps the value, yet one is given: \"" + word.get() + "\"",
+                        "leave out the value or the flag");
+            }
+            return Bytes.EMPTY;
+        }
+        return file(line)
+                .map(ValueFile::read)
+                .map(Bytes::wrap)
+                .or(() -> word.map(Bytes::of))
+                .orElseGet(() -> notEmpty(input.get()));
+    }
+
+    private static Optional<Path> file(Values line) {
+        return line.get(FILE).map(Path::of).or(() -> line.get(VALUE).flatMap(word -> ValueFile.named(word, line)));
+    }
+
+    /** A note for a value that is stored as it is, though it looks as if a file or a secret was meant. */
+    static Optional<String> remark(Values line) {
+        if (line.endsWithBareWord()
+                && line.get(VALUE).filter(Secrecy::isReference).isPresent()) {
+            return Optional.of(
+                    "the text was stored as it is: only passwords and tokens can be references; use --from-file for a secret value");
+        }
+        return line.get(VALUE)
+                .filter(word -> word.startsWith("@") && file(line).isEmpty())
+                .map(word -> word.substring(1))
+                .filter(name -> new File(name).isFile())
+                .map(name -> "the text was stored, not the file; for its content, use --from-file " + Quoting.of(name));
+    }
+
+    private static Bytes notEmpty(Bytes value) {
+        if (value.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "no value on the line and none on standard input",
+                    "put KEY VALUE, or put KEY \"\" for an empty value");
+        }
+        return value;
+    }
+
+    /** Reads {@code input} to its end. */
+    static Bytes all(InputStream input) {
+        try {
+            byte[] value = input.readNBytes(LARGEST_VALUE + 1);
+            if (value.length > LARGEST_VALUE) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "the value on standard input is larger than " + (LARGEST_VALUE >> 20) + " MiB",
+                        "etcd takes requests of 1.5 MiB unless --max-request-bytes says more");
+            }
+            return Bytes.wrap(value);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the value from standard input", e);
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package dev.quorate.feature.data.kv;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.Keys;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.Connections;
+import dev.quorate.session.undo.KeyChanges;
+import dev.quorate.session.undo.KeyRestore;
+import dev.quorate.session.undo.UndoFile;
+import dev.quorate.session.undo.UndoJournal;
+import dev.quorate.session.undo.WriteSpan;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code kv revert}: restores keys to an earlier revision, or undoes the operator's own last write. */
+final class Reversion {
+
+    private static final Argument<Optional<String>> KEY =
+            Argument.optional("key", ValueTypes.KEY, "the key, or what the keys begin with");
+    private static final Flag<Boolean> PREFIX = Flag.bool("prefix", "revert all keys that begin with the key");
+    private static final Flag<Optional<Long>> REVISION = Flag.optional(
+            "rev",
+            ValueTypes.DECIMAL.named("revision").completing(CompletionKind.REVISION),
+            "the revision that has what the keys are to be again");
+    private static final Flag<Boolean> LAST = Flag.bool("last", "undo what the last line from this machine wrote");
+
+    private static final Flag<Optional<String>> FILE =
+            Flag.optional("undo-file", ValueTypes.FILE, "restore the keys in an undo file of del");
+
+    private final Connections connections;
+    private final UndoJournal journal;
+
+    Reversion(Connections connections, UndoJournal journal) {
+        this.connections = connections;
+        this.journal = journal;
+    }
+
+    static CommandSpec.Builder declaration() {
+        return CommandSpec.named("kv revert", "Brings keys back to what they were at an earlier revision")
+                .sends("KV.Txn")
+                .details("""
+                        Shows what would change and asks. Keys that somebody changes meanwhile are left alone, and named.
+
+                          kv revert /app/limit --rev 41
+                          kv revert /app/ --prefix --rev 41
+                          kv revert --last
+
+                        --last undoes the last put, del, txn, snapshot put-back or kv revert made from this machine, as
+                        long as etcd has the revision before it. A second time, it takes that back.
+                        """)
+                .arguments(KEY)
+                .flags(PREFIX, REVISION, LAST, FILE)
+                .effect(Effect.DESTROYS)
+                .inScripts(Reversion::requireWhole);
+    }
+
+    /** Requires either {@code --last} or {@code --undo-file} alone, or a key and a revision. */
+    private static void requireWhole(Values line) {
+        boolean named = line.get(KEY).isPresent() && line.get(REVISION).isPresent();
+        boolean anyNamed = line.get(KEY).isPresent() || line.get(REVISION).isPresent() || line.get(PREFIX);
+        Contradiction.refuseBoth(line.get(LAST), "--last", line.given(FILE), "--undo-file");
+        if (line.get(LAST) || line.given(FILE) ? anyNamed : !named) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "kv revert needs a key and --rev, or --last or --undo-file alone",
+                    "kv history KEY shows the revisions of a key");
+        }
+        line.get(REVISION).ifPresent(RevisionPair::requireRevision);
+    }
+
+    void run(Invocation line) {
+        requireWhole(line);
+        Keys keys = connections.client().keys();
+        List<KeyChanges.Source> changes = line.get(LAST) ? lastWrites(keys) : List.of(earlier(line, keys));
+        new KeyRestore(connections, journal).run(line, changes);
+    }
+
+    /** A file of another cluster is not refused, because a restore gives the same cluster a new ID. */
+    private KeyChanges.Source fromFile(Invocation line, Keys keys) {
+        UndoFile file = new UndoFile(Path.of(line.get(FILE).orElseThrow()));
+        long cluster = clusterId();
+        if (file.cluster() != cluster && !line.dryRun()) {
+            new Confirmation(line)
+                    .of(new Risk.Loss(
+                            "the undo file is from cluster %x, but this is cluster %x"
+                                    .formatted(file.cluster(), cluster),
+                            Long.toHexString(cluster)));
+        }
+        return file.restored(keys);
+    }
+
+    private long clusterId() {
+        return connections.client().membership().list(false).header().clusterId();
+    }
+
+    private KeyChanges.Source earlier(Invocation line, Keys keys) {
+        if (line.given(FILE)) {
+            return fromFile(line, keys);
+        }
+        Bytes key = Bytes.of(line.get(KEY).orElseThrow());
+        long revision = line.get(REVISION).orElseThrow();
+        KeyRange range = meansPrefix(line, keys, key, revision) ? KeyRange.prefix(key) : KeyRange.single(key);
+        return KeyChanges.fromNow(keys, range, () -> KeyChanges.at(keys, range, revision));
+    }
+
+    /**
+     * Without {@code --prefix}, a word that is only the beginning of keys is a prefix if the operator confirms the changes.
+     *
+     * @throws OperatorException if nobody would be asked
+     */
+    private static boolean meansPrefix(Invocation line, Keys keys, Bytes key, long revision) {
+        if (line.get(PREFIX)
+                || hasKeys(keys, KeyRange.single(key), revision)
+                || !hasKeys(keys, KeyRange.prefix(key), revision)) {
+            return line.get(PREFIX);
+        }
+        String found = Quoting.of(key.unsafeArray()) + " is not a key, but the beginning of keys";
+        if (!line.interactive() || line.assumeYes()) {
+            throw OperatorException.of(ExitCode.MISSING, found, "add --prefix to revert them");
+        }
+        line.note(found + ": using --prefix");
+        return true;
+    }
+
+    /** Now or at {@code revision}. */
+    private static boolean hasKeys(Keys keys, KeyRange range, long revision) {
+        RangeRequest count = RangeRequest.of(range).withCountOnly(true);
+        return keys.range(count).count() > 0
+                || keys.range(count.withRevision(revision)).count() > 0;
+    }
+
+    private List<KeyChanges.Source> lastWrites(Keys keys) {
+        long cluster = clusterId();
+        List<UndoJournal.Write> writes = journal.last(cluster);
+        if (writes.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.MISSING,
+                    "no write to this cluster was made from this machine",
+                    "kv history KEY shows the revisions of a key, kv revert KEY --rev N goes back to one");
+        }
+        UndoFile file = journal.deleted(cluster, writes.getFirst().revision());
+        if (writes.size() == 1 && file.holds(writes.getFirst().range())) {
+            return List.of(file.undone());
+        }
+        return WriteSpan.of(writes).stream().map(span -> span.undone(keys)).toList();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.quorate.feature.data.kv;
+
+import dev.quorate.adapter.etcd.TxnRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * Reads a transaction: comparisons, requests to run if they are true, and requests to run otherwise. An empty line ends each
+ * of the three sections.
+ */
+final class TxnInput {
+
+    private final TxnRequests requests;
+    private final UnaryOperator<String> lines;
+    private final Consumer<String> title;
+
+    /**
+     * @param lines returns the next line, for a given prompt
+     * @param title receives the name of each section before it is read
+     */
+    TxnInput(TxnRequests requests, UnaryOperator<String> lines, Consumer<String> title) {
+        this.requests = requests;
+        this.lines = lines;
+        this.title = title;
+    }
+
+    TxnRequest read() {
+        return new TxnRequest(
+                section("compares:", "compare> ", CompareText::parse),
+                section("success requests (get, put, del):", "success> ", requests::of),
+                section("failure requests (get, put, del):", "failure> ", requests::of));
+    }
+
+    private <T> List<T> section(String name, String prompt, Function<String, T> parser) {
+        title.accept(name);
+        List<T> parsed = new ArrayList<>();
+        String text = lines.apply(prompt).strip();
+        while (!text.isEmpty()) {
+            parsed.add(parser.apply(text));
+            text = lines.apply(prompt).strip();
+        }
+        return parsed;
+    }
+}

@@ -1,0 +1,50 @@
+package dev.quorate.feature.data.kv;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.Operation;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.CheckedLine;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.RequestWords;
+import dev.quorate.kernel.command.Values;
+import java.util.List;
+
+/** Parses the requests of a transaction. */
+final class TxnRequests {
+
+    private static final CommandSpec PUT = PutLine.declaration().runs(line -> {});
+    private static final CommandSpec GET = GetLine.declaration().runs(line -> {});
+    private static final CommandSpec DELETE = DeleteLine.declaration().runs(line -> {});
+
+    private final CheckedLine line;
+    private final boolean strict;
+
+    /**
+     * @param line that of the {@code txn} command
+     * @param strict whether deleting a range requires {@code --range}, which input for etcdctl does not have
+     */
+    TxnRequests(CheckedLine line, boolean strict) {
+        this.line = line;
+        this.strict = strict;
+    }
+
+    Operation of(String text) {
+        List<String> words = RequestWords.split(text);
+        if (words.size() < 2) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT, "invalid txn request: " + text, "write get KEY, put KEY VALUE or del KEY");
+        }
+        Values request = line.bind(List.of(PUT, GET, DELETE), words);
+        if (request.command().equals(PUT)) {
+            return new Operation.Put(PutLine.request(request, () -> Bytes.EMPTY));
+        }
+        if (request.command().equals(GET)) {
+            return new Operation.Range(GetLine.requestWithin(request));
+        }
+        if (strict) {
+            DeleteLine.requireRangeSaid(request, line.assumeYes());
+        }
+        return new Operation.Delete(DeleteLine.request(request));
+    }
+}

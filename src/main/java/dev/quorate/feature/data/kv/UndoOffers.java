@@ -1,0 +1,93 @@
+package dev.quorate.feature.data.kv;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.DeleteResponse;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.RangePages;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.Connections;
+import dev.quorate.session.undo.KeyChanges;
+import dev.quorate.session.undo.UndoFile;
+import dev.quorate.session.undo.UndoJournal;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Shows how to undo a write that removed something, and keeps the undo file of a mass deletion. For single keys, each note is
+ * shown once in a console. The write has succeeded by then, so no failure here fails its line.
+ */
+final class UndoOffers {
+    private static final long MANY = 100;
+
+    private final Connections connections;
+    private final UndoJournal journal;
+    private final AtomicBoolean shownForPut = new AtomicBoolean();
+    private final AtomicBoolean shownForDelete = new AtomicBoolean();
+
+    UndoOffers(Connections connections, UndoJournal journal) {
+        this.connections = connections;
+        this.journal = journal;
+    }
+
+    void afterPut(Invocation line, Bytes key) {
+        if (atTerminal(line) && !shownForPut.get() && hadAValue(key)) {
+            shownForPut.set(true);
+            line.note("replaced a value; to undo: kv revert --last; to see it: kv history "
+                    + Quoting.of(key.unsafeArray()));
+        }
+    }
+
+    /** Asks separately, because a put with {@code prev_kv} is refused for a user who may only write. */
+    private boolean hadAValue(Bytes key) {
+        RangeRequest request =
+                RangeRequest.of(KeyRange.single(key)).withKeysOnly(true).withSerializable(true);
+        try {
+            return connections.client().keys().range(request).keyValues().stream()
+                    .anyMatch(found -> found.version() > 1);
+        } catch (OperatorException e) {
+            passInterruption(e);
+            return false;
+        }
+    }
+
+    void afterDelete(Invocation line, KeyRange range, DeleteResponse response) {
+        boolean usual = response.deleted() >= MANY && (atTerminal(line) || line.interactive());
+        if (response.deleted() > 0 && (line.given(DeleteLine.UNDO_FILE) ? line.get(DeleteLine.UNDO_FILE) : usual)) {
+            line.note("deleted; to undo: kv revert --last; writing an undo file");
+            line.note(keep(range, response.header()));
+        } else if (response.deleted() > 0
+                && atTerminal(line)
+                && (!shownForDelete.getAndSet(true) || response.deleted() > 1)) {
+            line.note("to undo: kv revert --last");
+        }
+    }
+
+    /** Reads the keys from the revision before the deletion, which has exactly those that were deleted. */
+    private String keep(KeyRange range, ResponseHeader deletion) {
+        UndoFile file = journal.deleted(deletion.clusterId(), deletion.revision());
+        try (RangePages deleted = KeyChanges.at(connections.client().keys(), range, deletion.revision() - 1)) {
+            file.write(deletion.clusterId(), range, deleted.keyValues());
+            return "to undo it later: kv revert --undo-file "
+                    + Quoting.of(file.path().toString());
+        } catch (IOException | OperatorException e) {
+            passInterruption(e);
+            return "Warning: the keys were deleted, but no undo file was written: " + e.getMessage();
+        }
+    }
+
+    private static void passInterruption(Exception thrown) {
+        if (thrown instanceof OperatorException known && known.failure().equals(Failure.INTERRUPTION)) {
+            throw known;
+        }
+    }
+
+    private static boolean atTerminal(Invocation line) {
+        return line.format() == OutputFormat.AUTO;
+    }
+}

@@ -1,0 +1,43 @@
+package dev.quorate.feature.data.lock;
+
+import dev.quorate.adapter.etcd.RangeResponse;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.Subprocess;
+import java.util.List;
+import java.util.Map;
+
+/** Runs a command while a lock is held. */
+final class GuardedCommand {
+
+    private final List<String> words;
+    private final Invocation line;
+
+    GuardedCommand(List<String> words, Invocation line) {
+        this.words = words;
+        this.line = line;
+    }
+
+    /**
+     * Runs the command, and releases the lock when it ends, even if processes it started in the background still run.
+     *
+     * @param held the lock's key when it was acquired
+     * @throws OperatorException with the exit status of the command if it failed, or if the lock was lost in the meantime
+     */
+    void run(QueuePosition place, RangeResponse held, LeaseSession session) throws InterruptedException {
+        session.onLoss(() -> line.note("Warning: the lock is lost, and the command still runs"));
+        long revision = place.first() ? place.takenAt() : held.header().revision();
+        Map<String, String> variables =
+                Map.of("ETCD_LOCK_KEY", place.key().word(), "ETCD_LOCK_REV", Long.toString(revision));
+        try (Subprocess process = Subprocess.start(words, variables, line.output())) {
+            int status = process.await();
+            place.close();
+            if (status != 0) {
+                throw OperatorException.passingOn(
+                        status,
+                        Subprocess.failure(words, "exit status " + status).what());
+            }
+            session.requireAlive();
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package dev.quorate.feature.data.lock;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.RangeResponse;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.session.Connections;
+import dev.quorate.session.view.RangeView;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands {@code lock} and {@code elect}. */
+public final class LockCommands implements CommandGroup {
+
+    private static final String GROUP = "Keys";
+    /** The default of etcd's client, in seconds. */
+    private static final long DEFAULT_TTL = 60;
+
+    private static final Argument<String> LOCK =
+            Argument.required("lockname", ValueTypes.KEY.named("name"), "name of the lock: its keys are NAME/LEASE");
+    private static final Argument<List<String>> COMMAND =
+            Argument.rest("command", ValueTypes.PROGRAM, "runs while the lock is held; its flags after --");
+    private static final Flag<Integer> TTL = Flag.value(
+            "ttl", ValueTypes.INT32.named("seconds"), 10, "seconds until the lock is released if the console dies");
+    private static final Argument<String> ELECTION =
+            Argument.required("election", ValueTypes.KEY.named("name"), "name of the election");
+    private static final Argument<Optional<String>> PROPOSAL =
+            Argument.optional("proposal", ValueTypes.DATA.named("value"), "value of the leader's key");
+    private static final Flag<Boolean> LISTEN =
+            Flag.bool("listen", "only shows who leads").shortName('l');
+
+    private final Connections connections;
+
+    public LockCommands(Connections connections) {
+        this.connections = connections;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("lock", "Holds a lock, until interrupted or while a command runs")
+                        .sends("KV.Txn", "Watch.Watch", "Lease.LeaseKeepAlive", "Lease.LeaseRevoke")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.WRITES)
+                        .details("""
+                            The command gets ETCD_LOCK_KEY and ETCD_LOCK_REV in its environment, and its exit status is passed on.
+
+                              lock backup
+                              lock backup -- sh -c 'pg_dump app > app.sql'
+                            """)
+                        .arguments(LOCK, COMMAND)
+                        .flags(TTL)
+                        .runs(this::lock),
+                CommandSpec.named("elect", "Stands for election and leads until interrupted, or shows who leads")
+                        .sends("KV.Txn", "Watch.Watch", "Lease.LeaseKeepAlive", "Lease.LeaseRevoke")
+                        .group(GROUP)
+                        .answeredByMembers()
+                        .effect(Effect.WRITES, LockCommands::effect)
+                        .details("""
+                              elect primary host-1     # waits until host-1 leads, then leads
+                              elect primary -l         # shows the leader, and each one that follows
+                            """)
+                        .arguments(ELECTION, PROPOSAL)
+                        .flags(LISTEN)
+                        .runs(this::elect));
+    }
+
+    private static Effect effect(Values line) {
+        return line.get(LISTEN) ? Effect.READS : Effect.WRITES;
+    }
+
+    private void lock(Invocation line) throws InterruptedException {
+        EtcdClient client = connections.client();
+        long ttl = line.get(TTL) > 0 ? line.get(TTL) : DEFAULT_TTL;
+        List<String> command = line.get(COMMAND);
+        try (LeaseSession session = LeaseSession.open(client.leases(), ttl);
+                QueuePosition place = QueuePosition.take(new Queue(line.get(LOCK)), client, session, "")) {
+            RangeResponse held = place.awaitTurn(line);
+            if (command.isEmpty()) {
+                line.print(RangeView.of(held, line.hex()));
+                session.holdUntilInterrupted();
+                return;
+            }
+            new GuardedCommand(command, line).run(place, held, session);
+        }
+    }
+
+    private void elect(Invocation line) throws InterruptedException {
+        EtcdClient client = connections.client();
+        var queue = new Queue(line.get(ELECTION));
+        Optional<String> proposal = proposal(line);
+        if (proposal.isEmpty()) {
+            new Observation(queue, client, leader -> line.print(new LeaderView(leader, line.hex()))).run();
+            return;
+        }
+        try (LeaseSession session = LeaseSession.open(client.leases(), DEFAULT_TTL);
+                QueuePosition place = QueuePosition.take(queue, client, session, proposal.get())) {
+            line.print(RangeView.of(place.awaitTurn(line), line.hex()));
+            session.holdUntilInterrupted();
+        }
+    }
+
+    private static Optional<String> proposal(Values line) {
+        Optional<String> proposal = line.get(PROPOSAL);
+        if (proposal.isPresent() && line.get(LISTEN)) {
+            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "proposal given but -l is set", "leave out one of them");
+        }
+        if (proposal.isEmpty() && !line.get(LISTEN)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "no proposal argument but -l not set",
+                    "elect NAME VALUE stands for election, elect NAME -l shows who leads");
+        }
+        return proposal;
+    }
+}

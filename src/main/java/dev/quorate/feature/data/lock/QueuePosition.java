@@ -1,0 +1,106 @@
+package dev.quorate.feature.data.lock;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.Compare;
+import dev.quorate.adapter.etcd.DeleteRequest;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.Keys;
+import dev.quorate.adapter.etcd.Operation;
+import dev.quorate.adapter.etcd.OperationResponse;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.RangeResponse;
+import dev.quorate.adapter.etcd.TxnRequest;
+import dev.quorate.adapter.etcd.TxnResponse;
+import dev.quorate.adapter.etcd.UnexpectedAnswer;
+import dev.quorate.kernel.command.Invocation;
+import java.util.List;
+
+/** A position in the queue for a lock or an election. Closing it leaves the queue. */
+final class QueuePosition implements AutoCloseable {
+
+    private final Queue queue;
+    private final EtcdClient client;
+    private final LeaseSession session;
+    private final Bytes key;
+    private final TxnResponse taken;
+    private boolean left;
+
+    private QueuePosition(Queue queue, EtcdClient client, LeaseSession session, Bytes key, TxnResponse taken) {
+        this.queue = queue;
+        this.client = client;
+        this.session = session;
+        this.key = key;
+        this.taken = taken;
+    }
+
+    /** Joins the end of {@code queue}. */
+    static QueuePosition take(Queue queue, EtcdClient client, LeaseSession session, String value) {
+        Bytes key = queue.key(session.id());
+        PutRequest put = PutRequest.of(key, Bytes.of(value)).withLease(session.id());
+        var request = new TxnRequest(
+                List.of(created(key, 0)),
+                List.of(new Operation.Put(put), new Operation.Range(queue.first())),
+                List.of());
+        return new QueuePosition(queue, client, session, key, client.keys().transact(request));
+    }
+
+    private static Compare created(Bytes key, long revision) {
+        return new Compare.OfNumber(key, Compare.Operator.EQUAL, Compare.NumberTarget.CREATE, revision);
+    }
+
+    Bytes key() {
+        return key;
+    }
+
+    /**
+     * Waits until all earlier keys in the queue are gone.
+     *
+     * @return the key of this position at that time
+     * @throws dev.quorate.base.failure.OperatorException if the session was lost in the meantime
+     */
+    RangeResponse awaitTurn(Invocation line) throws InterruptedException {
+        if (!first()) {
+            if (line.interactive()) {
+                line.note(queue.name() + " is taken: waiting for it (Ctrl-C to give up)");
+            }
+            queue.awaitEmptyBefore(takenAt(), client, session);
+        }
+        return look();
+    }
+
+    /** The revision at which this position was created. */
+    long takenAt() {
+        return taken.header().revision();
+    }
+
+    /** Whether the queue was empty before. */
+    boolean first() {
+        if (taken.responses().isEmpty()
+                || !(taken.responses().getLast() instanceof OperationResponse.Range oldest)
+                || oldest.response().keyValues().isEmpty()) {
+            throw UnexpectedAnswer.of("the taking of a place in a queue without saying who is first");
+        }
+        return oldest.response().keyValues().getFirst().key().equals(key);
+    }
+
+    private RangeResponse look() {
+        RangeResponse now = client.keys().range(RangeRequest.of(KeyRange.single(key)));
+        if (now.keyValues().isEmpty()) {
+            throw session.expired();
+        }
+        return now;
+    }
+
+    @Override
+    public void close() {
+        if (left) {
+            return;
+        }
+        left = true;
+        Keys keys = client.keys();
+        var delete = new Operation.Delete(new DeleteRequest(KeyRange.single(key), false));
+        keys.transact(new TxnRequest(List.of(created(key, takenAt())), List.of(delete), List.of()));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.quorate.feature.data.mirror;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.session.Connections;
+import dev.quorate.session.Sessions;
+import java.util.List;
+
+/** The command {@code make-mirror}. */
+public final class MirrorCommands implements CommandGroup {
+
+    private final Sessions sessions;
+    private final Connections connections;
+    private final EtcdClientFactory clients;
+
+    /** @param clients connects to the destination */
+    public MirrorCommands(Sessions sessions, Connections connections, EtcdClientFactory clients) {
+        this.sessions = sessions;
+        this.connections = connections;
+        this.clients = clients;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(MirrorLine.declaration()
+                .group("Keys")
+                .answeredByMembers()
+                .longRunning()
+                .effect(Effect.DESTROYS)
+                .changes(MirrorLine::target)
+                .runs(this::mirror));
+    }
+
+    private void mirror(Invocation line) throws InterruptedException {
+        MirrorRequest request = MirrorLine.request(line);
+        EtcdSettings settings = MirrorLine.destination(line, sessions.current().etcd());
+        EtcdClient source = connections.client();
+        try (EtcdClient client = clients.connect(settings)) {
+            new SelfCheck(request, source, client).requireAnotherCluster();
+            if (line.dryRun()) {
+                line.note("would mirror to " + settings.endpoints());
+                return;
+            }
+            Destination destination = new Destination(client, Sleeper.real(), line::note);
+            new Mirror(request, source, destination, count -> line.print(new CountView(count)), line::note).run();
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.quorate.feature.data.mirror;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.MemberList;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Prevents a cluster from being mirrored to itself, where the mirror would copy its own writes forever. */
+final class SelfCheck {
+
+    /** The flags for the source cluster; those for the destination begin with {@code dest-}. */
+    private static final String OWN_FLAG = "--(cacert|cert|key|user|password)\\b";
+
+    private final MirrorRequest request;
+    private final EtcdClient source;
+    private final EtcdClient destination;
+
+    SelfCheck(MirrorRequest request, EtcdClient source, EtcdClient destination) {
+        this.request = request;
+        this.source = source;
+        this.destination = destination;
+    }
+
+    /** @throws OperatorException if both are the same cluster and the prefixes overlap, or if either cannot be reached */
+    void requireAnotherCluster() {
+        MemberList here = source.membership().list(false);
+        MemberList there = membersOfDestination();
+        boolean sameId = here.header().clusterId() == there.header().clusterId();
+        if (sameId && request.meetsItself() && sharesAnAddress(here)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "source and destination are the same cluster: it would mirror its own writes forever",
+                    "name another cluster, or a --dest-prefix that is outside of --prefix");
+        }
+    }
+
+    private MemberList membersOfDestination() {
+        try {
+            return destination.membership().list(false);
+        } catch (OperatorException e) {
+            Failure failure = e.failure();
+            String hint = failure.hint() == null ? null : failure.hint().replaceAll(OWN_FLAG, "--dest-$1");
+            throw new OperatorException(new Failure("destination: " + failure.what(), hint, failure.exitCode()), e);
+        }
+    }
+
+    /**
+     * Whether the destination has an address of the source cluster. The cluster ID is not enough, because clusters created
+     * with the same URLs have the same ID.
+     */
+    private boolean sharesAnAddress(MemberList here) {
+        Set<String> known = new HashSet<>();
+        source.endpoints().forEach(endpoint -> known.add(endpoint.authority()));
+        here.members().forEach(member -> member.clientUrls().forEach(url -> known.add(new Endpoint(url).authority())));
+        return destination.endpoints().stream().map(Endpoint::authority).anyMatch(known::contains);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.quorate.feature.data.watch;
+
+import dev.quorate.adapter.etcd.WatchRequest;
+import dev.quorate.adapter.etcd.WatchResponse;
+import dev.quorate.adapter.etcd.Watches;
+import dev.quorate.base.job.ProgressMeter;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.OutputFormat;
+import java.util.function.Consumer;
+
+/** Runs one watch. After a gap it continues for an operator, who sees the message, but fails for a program, as etcdctl does. */
+record SingleWatch(Invocation line, Watches watches, WatchLine watch) {
+
+    /** Returns when the server has canceled the watch. */
+    void run() throws InterruptedException {
+        var coverage = new WatchCoverage(watch.request());
+        var printer = new WatchPrinter(line);
+        try (ProgressMeter meter = ProgressMeter.start()) {
+            Consumer<WatchResponse> listener = response -> {
+                coverage.add(response).ifPresent(line::note);
+                meter.report(coverage.summary());
+                if (!continues(coverage)) {
+                    printer.accept(response, watch.command());
+                }
+            };
+            await(watch.request(), listener);
+            while (continues(coverage)) {
+                long revision = coverage.resumption().orElseThrow();
+                line.note("the watch continues at revision " + revision + "; get shows the present values");
+                await(watch.request().withStartRevision(revision), listener);
+            }
+        }
+    }
+
+    private boolean continues(WatchCoverage coverage) {
+        boolean readByOperator = line.interactive()
+                && line.format() == (line.redirectedAtPrompt() ? OutputFormat.SIMPLE : OutputFormat.AUTO);
+        return readByOperator
+                && watch.command().isEmpty()
+                && coverage.resumption().isPresent();
+    }
+
+    private void await(WatchRequest request, Consumer<WatchResponse> listener) throws InterruptedException {
+        try (var running = watches.open(request, listener)) {
+            running.await();
+        }
+    }
+}

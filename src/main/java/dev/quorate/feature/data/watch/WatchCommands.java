@@ -1,0 +1,52 @@
+package dev.quorate.feature.data.watch;
+
+import dev.quorate.adapter.etcd.Watches;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.JobScope;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.ConsoleFlags;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.session.Connections;
+import java.util.List;
+import java.util.Map;
+
+/** The command {@code watch}. */
+public final class WatchCommands implements CommandGroup {
+
+    private final Connections connections;
+    private final Map<String, String> environment;
+
+    /** @param environment can have the key to watch in {@code ETCDCTL_WATCH_KEY}, as for etcdctl */
+    public WatchCommands(Connections connections, Map<String, String> environment) {
+        this.connections = connections;
+        this.environment = Map.copyOf(environment);
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(WatchLine.declaration()
+                .group("Keys")
+                .answeredByMembers()
+                .notRepeatable()
+                .flags(ConsoleFlags.BACKGROUND)
+                .inScripts(ConsoleFlags::refuseBackground)
+                .runs(this::watch));
+    }
+
+    private void watch(Invocation line) throws InterruptedException {
+        if (!JobScope.isActive() && !line.dryRun()) {
+            ConsoleFlags.refuseBackground(line);
+        }
+        Watches watches = connections.client().watches();
+        if (WatchLine.interactive(line)) {
+            try (var console = new WatchConsole(line, environment, watches)) {
+                console.run();
+            }
+            return;
+        }
+        new SingleWatch(line, watches, WatchLine.of(line, environment)).run();
+        throw OperatorException.of(ExitCode.INTERRUPTED, "watch is canceled by the server");
+    }
+}

@@ -1,0 +1,94 @@
+package dev.quorate.feature.observe.audit;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.audit.AuditFile;
+import dev.quorate.session.audit.AuditFlags;
+import dev.quorate.session.audit.AuditQuery;
+import dev.quorate.session.audit.AuditView;
+import dev.quorate.session.audit.ChainReport;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** {@code audit show} and {@code audit verify}. */
+record AuditCommands(QuorateHome home, Clock clock) implements CommandGroup {
+
+    private static final Argument<Optional<String>> ANY_CLUSTER =
+            Argument.optional("name", AuditFlags.CLUSTER, "the cluster (default: all)");
+    private static final Flag<Optional<Duration>> SINCE =
+            Flag.optional("since", ValueTypes.DURATION, "only entries younger than this: 2h, 7d");
+    private static final Flag<Integer> LIMIT = Flag.value(
+                    "limit", ValueTypes.COUNT, 50, "maximum number of entries; the newest are shown")
+            .shortName('n');
+    private static final Flag<Optional<String>> HASH = Flag.optional(
+            "hash",
+            ValueType.of("hash", AuditCommands::hash),
+            "the last hash of an earlier check, which the log must still contain");
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("audit show", "Shows who changed what, from the audit log")
+                        .details("""
+                        The audit log has every command line, plan, step and change to a host that was made from this \
+                        home directory, without secrets and values. Times are in UTC.
+                          audit show
+                          audit show prod --since 2h --all\
+                        """)
+                        .arguments(ANY_CLUSTER)
+                        .flags(SINCE, LIMIT, AuditFlags.ALL, AuditFlags.FILE)
+                        .runs(this::show),
+                CommandSpec.named("audit verify", "Checks that no entry of the audit log was changed or removed")
+                        .details("""
+                        Each entry has a hash that covers all entries before it. Anyone who can write the file can also \
+                        compute new hashes. To detect that, keep the last hash on another machine and pass it to a later \
+                        check with --hash. At 16 MiB audit.jsonl is renamed to audit.jsonl.000001, and so on; the chain \
+                        continues over all these files. To start a new log, move audit.jsonl* away.
+                          audit verify\
+                        """)
+                        .flags(HASH, AuditFlags.FILE)
+                        .runs(this::verify));
+    }
+
+    private void show(Invocation line) {
+        Instant since = line.get(SINCE).map(clock.instant()::minus).orElse(Instant.MIN);
+        AuditQuery query = new AuditQuery(line.get(ANY_CLUSTER), since, line.get(AuditFlags.ALL), line.get(LIMIT));
+        line.print(new AuditView(query.on(file(line), line::note)));
+    }
+
+    private void verify(Invocation line) {
+        AuditFile file = file(line);
+        ChainReport report = file.verify(line.get(HASH));
+        if (!report.problems().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    file.path() + " is not intact: " + String.join("; ", report.problems()),
+                    "keep it as evidence; to start a new log, move it away together with its .head and numbered files");
+        }
+        line.print(new ChainView(report));
+    }
+
+    private AuditFile file(Invocation line) {
+        return new AuditFile(line.get(AuditFlags.FILE).orElseGet(home::audit));
+    }
+
+    private static String hash(String word) throws BadValueException {
+        if (!word.matches("\\p{XDigit}{64}")) {
+            throw new BadValueException("not 64 hexadecimal digits, as audit verify prints them");
+        }
+        return word.toLowerCase(Locale.ROOT);
+    }
+}

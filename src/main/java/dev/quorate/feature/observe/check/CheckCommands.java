@@ -1,0 +1,119 @@
+package dev.quorate.feature.observe.check;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.OnProtected;
+import dev.quorate.kernel.command.ValueTypes;
+import java.time.Duration;
+import java.util.List;
+
+/** The commands {@code check perf} and {@code check datascale}. */
+public final class CheckCommands implements CommandGroup {
+
+    private static final Duration USUAL_DURATION = Duration.ofSeconds(60);
+    private static final Flag<String> LOAD =
+            Flag.value("load", Load.WORD, "s", "load: s (small), m (medium), l (large), xl (xLarge)");
+    private static final Flag<String> PERFORMANCE_PREFIX =
+            Flag.value("prefix", ValueTypes.BYTES, "/etcdctl-check-perf/", "prefix of the keys it writes");
+    private static final Flag<String> DATA_SCALE_PREFIX =
+            Flag.value("prefix", ValueTypes.BYTES, "/etcdctl-check-datascale/", "prefix of the keys it writes");
+    private static final Flag<Boolean> COMPACT = Flag.bool("auto-compact", "compacts the history afterwards");
+    private static final Flag<Boolean> DEFRAGMENT =
+            Flag.bool("auto-defrag", "defragments the endpoints afterwards, one after another");
+
+    private final PatientClient client;
+    private final Duration duration;
+
+    public CheckCommands(PatientClient client) {
+        this(client, USUAL_DURATION);
+    }
+
+    /** @param duration how long {@code check perf} writes */
+    CheckCommands(PatientClient client, Duration duration) {
+        this.client = client;
+        this.duration = duration;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                declaration(
+                                "check perf",
+                                "Writes for a minute and reports whether throughput and latency are acceptable")
+                        .sends("KV.Put", "KV.DeleteRange")
+                        .details("""
+                            Passes at 90 % of 150 (s), 1,000 (m), 8,000 (l) or 15,000 (xl) writes per second, with no write
+                            slower than 0.5 s and a standard deviation of at most 0.1 s. The keys are removed again.
+
+                              check perf --load m --auto-compact
+                            """)
+                        .flags(LOAD, PERFORMANCE_PREFIX, COMPACT, DEFRAGMENT)
+                        .runs(this::performance),
+                declaration("check datascale", "Writes many keys and reports how much memory they take")
+                        .sends("KV.Put", "KV.DeleteRange")
+                        .details("""
+                            Writes 10,000 (s), 100,000 (m), 1,000,000 (l) or 3,000,000 (xl) keys of 1 KiB. The memory is that of the
+                            first endpoint's member, from its metrics. The keys are removed again.
+
+                              check datascale --load s --auto-compact --auto-defrag
+                            """)
+                        .flags(LOAD, DATA_SCALE_PREFIX, COMPACT, DEFRAGMENT)
+                        .runs(this::dataScale));
+    }
+
+    private static CommandSpec.Builder declaration(String words, String summary) {
+        return CommandSpec.named(words, summary)
+                .group("Health")
+                .answeredByMembers()
+                .longRunning()
+                .effect(Effect.DISRUPTS)
+                .onProtected(OnProtected.NEVER);
+    }
+
+    private void performance(Invocation line) throws Exception {
+        LoadChecks.Request request = request(line, line.get(PERFORMANCE_PREFIX));
+        if (!line.dryRun()) {
+            report(checks(line, request).performance(duration), line);
+        }
+    }
+
+    private void dataScale(Invocation line) throws Exception {
+        LoadChecks.Request request = request(line, line.get(DATA_SCALE_PREFIX));
+        if (!line.dryRun()) {
+            report(checks(line, request).dataScale(), line);
+        }
+    }
+
+    private static LoadChecks.Request request(Invocation line, String prefix) {
+        return new LoadChecks.Request(
+                Load.of(line.get(LOAD)), Bytes.of(prefix), line.get(COMPACT), line.get(DEFRAGMENT));
+    }
+
+    private LoadChecks checks(Invocation line, LoadChecks.Request request) throws Exception {
+        LoadChecks.Listener listener = new LoadChecks.Listener(
+                sentence -> line.print(new StepView(sentence)), line::note, written -> progress(line, written));
+        return new LoadChecks(client.get(), request, listener);
+    }
+
+    private static void progress(Invocation line, int written) {
+        if (line.interactive()) {
+            line.note(written + " keys written so far");
+        }
+    }
+
+    private static void report(CheckResult verdict, Invocation line) {
+        line.print(new CheckResultView(verdict));
+        if (!verdict.passed()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the cluster did not pass the check",
+                    "look at its disks first (fdatasync below 10 ms), then at the network between its members");
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.quorate.feature.observe.doctor;
+
+import dev.quorate.feature.observe.doctor.check.DoctorChecks;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.finding.FindingsView;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.time.Duration;
+import java.util.List;
+
+/** The command {@code doctor}. */
+public final class DoctorCommands implements CommandGroup {
+
+    private static final Flag<Boolean> NO_HOSTS = Flag.bool("no-hosts", "leaves out the checks that need SSH");
+
+    private static final Flag<Duration> PERIOD =
+            Flag.value("period", ValueTypes.DURATION, Duration.ofSeconds(3), "how long to watch the members' metrics");
+
+    private final Examination examination;
+
+    DoctorCommands(Examination examination) {
+        this.examination = examination;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("doctor", "Finds what is wrong with the cluster, and says what to do about it")
+                .group("Health")
+                .answeredByMembers()
+                .details("""
+                    Checks votes, member lists, data hashes, alarms, space, leases, certificates and known bugs of the \
+                    versions in use, and applies etcd's Prometheus alert rules to the members' metrics. With a cluster \
+                    file it also checks the hosts: connections between them, clocks, free disk space, differences from \
+                    the file, a leftover force-new-cluster, and the age of snapshots. Changes nothing.
+
+                    Members measure their network only every 30 s: to see a recent slowdown, use a longer period.
+
+                    The worst comes first. The exit status is 1 if something must be fixed.
+
+                      doctor
+                      doctor --period 30s\
+                    """)
+                .flags(PERIOD, NO_HOSTS, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                .runs(this::examine));
+    }
+
+    private void examine(Invocation line) throws InterruptedException {
+        ExaminedCluster cluster = examination.of(line.get(PERIOD), !line.get(NO_HOSTS));
+        FindingsView view = new FindingsView(DoctorChecks.all().findings(cluster), "nothing wrong was found");
+        line.print(view);
+        view.requireNoBlocker();
+    }
+}

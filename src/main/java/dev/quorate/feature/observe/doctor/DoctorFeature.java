@@ -1,0 +1,35 @@
+package dev.quorate.feature.observe.doctor;
+
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.journal.LastSnapshot;
+import dev.quorate.feature.Feature;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.session.Sessions;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The command that finds problems of a running cluster.
+ *
+ * @param snapshots finds the newest snapshot of a cluster
+ */
+public record DoctorFeature(SharedServices shared, Function<String, Optional<LastSnapshot>> snapshots)
+        implements Feature {
+
+    @Override
+    public List<CommandGroup> commands() {
+        Sessions sessions = shared.sessions();
+        var hosts = new HostExamination(
+                sessions,
+                new ClusterChoice(shared.home(), sessions),
+                shared::clusterHosts,
+                shared::operations,
+                shared.clock());
+        var data = new DataExamination(sessions, shared.sizes(), snapshots);
+        return List.of(new DoctorCommands(new Examination(
+                shared.home(), sessions, shared.connections(), data, hosts, shared.clock(), Sleeper.real())));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.quorate.feature.observe.doctor;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
+import dev.quorate.adapter.etcd.MemberList;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.feature.observe.doctor.reading.DataReadings;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.HostReadings;
+import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.session.Connections;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Reply;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.Metrics;
+import dev.quorate.session.health.MetricsPeriod;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Collects everything that the checks need from the members of the session's cluster. Changes nothing. */
+record Examination(
+        QuorateHome home,
+        Sessions sessions,
+        Connections connections,
+        DataExamination data,
+        HostExamination hosts,
+        Clock clock,
+        Sleeper sleeper) {
+
+    /**
+     * @param period minimum time between the two readings of the metrics, from which rates are computed
+     * @throws OperatorException if no member reports the state of the cluster
+     */
+    ExaminedCluster of(Duration period, boolean withHosts) throws InterruptedException {
+        Timeouts timeouts = sessions.current().etcd().timeouts();
+        EtcdClient client = connections.client();
+        ClusterState state = state(client, timeouts);
+        List<Endpoint> answering = state.members().stream()
+                .filter(member -> member.status().isPresent())
+                .flatMap(member -> member.endpoint().stream())
+                .toList();
+        Answers answers = new Answers(answering, timeouts.dial().plus(timeouts.command()));
+        long start = System.nanoTime();
+        Map<Endpoint, Metrics> before = answers.of(endpoint -> Metrics.parse(client.metrics(endpoint)));
+        Map<Endpoint, MemberList> lists =
+                answers.of(endpoint -> client.at(endpoint).membership().list(false));
+        Map<Endpoint, Optional<X509Certificate>> certificates = answers.of(client::serverCertificate);
+        Map<Endpoint, Optional<String>> unready = answers.of(endpoint -> client.unready(endpoint, timeouts.dial()));
+        Optional<Boolean> authentication = state.quorum() ? authentication(client) : Optional.empty();
+        DataReadings ofData = data.read(client, state);
+        HostReadings ofHosts = withHosts ? hosts.read() : HostReadings.NONE;
+        sleeper.sleep(period.minus(since(start)));
+        Map<Endpoint, Metrics> after = answers.of(endpoint -> Metrics.parse(client.metrics(endpoint)));
+        Duration length = since(start);
+        Function<MemberState, MemberReadings> readings = member -> member.endpoint()
+                .map(endpoint -> new MemberReadings(
+                        member,
+                        period(before.get(endpoint), after.get(endpoint), length),
+                        certificates.getOrDefault(endpoint, Optional.empty()),
+                        Optional.ofNullable(lists.get(endpoint)),
+                        unready.getOrDefault(endpoint, Optional.empty())))
+                .orElseGet(() -> MemberReadings.of(member));
+        return new ExaminedCluster(
+                state,
+                state.members().stream().map(readings).toList(),
+                authentication,
+                clock.instant(),
+                ofData,
+                ofHosts,
+                interruptedRecovery());
+    }
+
+    private ClusterState state(EtcdClient client, Timeouts timeouts) throws InterruptedException {
+        try {
+            return ClusterProbe.require(client, timeouts);
+        } catch (OperatorException e) {
+            if (!interruptedRecovery()) {
+                throw e;
+            }
+            throw new OperatorException(
+                    e.failure().withHint("a recovery was interrupted: run recover to see how to continue"), e);
+        }
+    }
+
+    private boolean interruptedRecovery() {
+        return sessions.current()
+                .cluster()
+                .filter(name -> new ClusterHome(home.cluster(name)).hasInterruptedRecovery())
+                .isPresent();
+    }
+
+    /** Queries the members that respond, all at the same time. */
+    private record Answers(List<Endpoint> endpoints, Duration patience) {
+        <T> Map<Endpoint, T> of(Function<Endpoint, T> question) throws InterruptedException {
+            Map<Endpoint, T> answers = new HashMap<>();
+            for (Reply<T> reply : EndpointQuery.ask(endpoints, patience, question)) {
+                reply.value().ifPresent(answer -> answers.put(reply.endpoint(), answer));
+            }
+            return answers;
+        }
+    }
+
+    /** Whether authentication is enabled; empty before etcd 3.5, without a quorum, or without permission to ask. */
+    private static Optional<Boolean> authentication(EtcdClient client) {
+        try {
+            return Optional.of(client.access().status().enabled());
+        } catch (OperatorException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<MetricsPeriod> period(@Nullable Metrics before, @Nullable Metrics after, Duration length) {
+        return before == null || after == null
+                ? Optional.empty()
+                : Optional.of(new MetricsPeriod(before, after, length));
+    }
+
+    private static Duration since(long start) {
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+}

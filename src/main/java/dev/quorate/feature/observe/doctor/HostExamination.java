@@ -1,0 +1,131 @@
+package dev.quorate.feature.observe.doctor;
+
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.change.hosts.HostReply;
+import dev.quorate.change.journal.SeenSchedule;
+import dev.quorate.change.node.HostNeeds;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.schedule.ScheduleStatus;
+import dev.quorate.change.step.host.CheckClocks;
+import dev.quorate.change.step.host.HostInspection;
+import dev.quorate.feature.observe.doctor.reading.HostReading;
+import dev.quorate.feature.observe.doctor.reading.HostReadings;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ServiceSpec;
+import dev.quorate.session.Sessions;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Collects what the checks need from the hosts of the session's cluster. Changes nothing on them. */
+record HostExamination(
+        Sessions sessions,
+        ClusterChoice choice,
+        Supplier<ClusterHosts> hosts,
+        Supplier<OperationRunner> operations,
+        Clock clock) {
+
+    private static final ShellScript FORCE_FLAG = ShellScript.file("find-force-flag", "search the configuration");
+
+    /**
+     * Inspects the hosts, if the cluster in use has a cluster file.
+     *
+     * @throws OperatorException if that file has errors
+     */
+    HostReadings read() throws InterruptedException {
+        if (sessions.current().cluster().filter(choice.files()::has).isEmpty()) {
+            return HostReadings.NONE;
+        }
+        KnownCluster cluster = choice.current();
+        List<HostReply<HostReading>> replies = HostReply.fromAll(hosts.get(), cluster, this::read);
+        SeenSchedule.keep(
+                cluster.home(),
+                replies.stream().map(reply -> reply.map(HostReading::schedule)).toList(),
+                clock.instant());
+        Set<String> reached = replies.stream()
+                .filter(reply -> reply.value().isPresent())
+                .map(HostReply::member)
+                .collect(Collectors.toSet());
+        List<StepOutcome> drift = reached.isEmpty()
+                ? List.of()
+                : operations
+                        .get()
+                        .preview(cluster, new HostFileComparison(reached))
+                        .outcomes();
+        return new HostReadings(cluster.spec().service().onHosts(), replies, drift);
+    }
+
+    /** Reads the clock after another command, so that the time to connect does not hide a difference. */
+    private HostReading read(NodeLayout layout) throws InterruptedException {
+        Path data = layout.node().dataDirectory();
+        int port = layout.spec().configuration().ports().peer();
+        List<HostNeeds.Neighbour> peers = layout.needs().neighbours().stream()
+                .filter(peer -> !peer.member().equals(layout.member().name()))
+                .map(peer -> new HostNeeds.Neighbour(peer.member(), List.of(), peer.address(), List.of(port)))
+                .toList();
+        HostInspection look = HostInspection.at(
+                layout.host(),
+                new HostNeeds(
+                        false,
+                        List.of(new HostNeeds.Room(data, 0, false)),
+                        peers,
+                        Optional.empty(),
+                        Optional.empty(),
+                        ""));
+        List<String> unreachable = peers.stream()
+                .filter(peer -> look.find("reach", peer.address() + "/" + port)
+                        .filter("open"::equals)
+                        .isEmpty())
+                .map(HostNeeds.Neighbour::member)
+                .toList();
+        Optional<Long> free = look.find("space", data.toString())
+                .filter(text -> text.matches("\\d{1,12}"))
+                .map(megabytes -> Long.parseLong(megabytes) << 20);
+        StepState time = new CheckClocks(layout.spec().name(), List.of(layout.host()), clock).inspect();
+        return new HostReading(
+                time, unreachable, free, forceFlagFiles(layout), certificates(layout), ScheduleStatus.of(layout));
+    }
+
+    private static List<String> forceFlagFiles(NodeLayout layout) throws InterruptedException {
+        ServiceSpec service = layout.spec().service();
+        ShellCommand search = FORCE_FLAG.reads(
+                service.onHosts() ? service.unit() : "",
+                service.file(),
+                layout.node().configuration().file());
+        return layout.host().run(search).orThrow().text().lines().toList();
+    }
+
+    private static Map<Path, X509Certificate> certificates(NodeLayout layout) throws InterruptedException {
+        ClusterCertificates paths = new ClusterCertificates(layout.spec());
+        Map<Path, X509Certificate> found = new LinkedHashMap<>();
+        List<Path> files = Stream.concat(
+                        paths.trusted().stream(),
+                        paths.served(layout.member()).stream().map(ClusterCertificates.Pair::certificate))
+                .toList();
+        for (Path file : files) {
+            layout.host()
+                    .files()
+                    .present(file)
+                    .flatMap(present -> PemFiles.chain(present.content()))
+                    .ifPresent(chain ->
+                            found.put(file, chain.certificates().getFirst().x509()));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.HostReading;
+import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.kernel.finding.Findings;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds certificates that expire soon: those that members serve, and the others on their hosts. */
+final class CertificateExpiryCheck implements DoctorCheck {
+
+    private static final long SOON = 30;
+    private static final long VERY_SOON = 7;
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (MemberReadings member : cluster.members()) {
+            member.certificate()
+                    .ifPresent(served -> report(member.name(), "its certificate", left(served, cluster), findings));
+            cluster.hosts()
+                    .of(member.name())
+                    .map(HostReading::certificates)
+                    .orElse(Map.of())
+                    .forEach((file, certificate) -> {
+                        if (!member.certificate().equals(Optional.of(certificate))) {
+                            report(member.name(), file.toString(), left(certificate, cluster), findings);
+                        }
+                    });
+        }
+    }
+
+    private static Duration left(X509Certificate certificate, ExaminedCluster cluster) {
+        return Duration.between(cluster.time(), certificate.getNotAfter().toInstant());
+    }
+
+    private static void report(String member, String certificate, Duration left, Findings findings) {
+        String remedy = "pki renew (for a CA: pki rotate-ca), then cluster up";
+        if (left.toDays() < VERY_SOON) {
+            findings.blocker(member, certificate + expires(left), remedy);
+        } else if (left.toDays() < SOON) {
+            findings.warning(member, certificate + expires(left), remedy);
+        }
+    }
+
+    private static String expires(Duration left) {
+        if (left.isNegative()) {
+            return " has expired";
+        }
+        long days = left.toDays();
+        if (days == 0) {
+            return " expires in less than a day";
+        }
+        return days == 1 ? " expires in a day" : " expires in " + days + " days";
+    }
+}

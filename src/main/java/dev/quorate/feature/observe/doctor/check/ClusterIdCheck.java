@@ -1,0 +1,25 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.kernel.finding.Findings;
+
+/** Finds members that belong to another cluster. */
+final class ClusterIdCheck implements DoctorCheck {
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (MemberReadings member : cluster.members()) {
+            boolean other = member.status()
+                    .map(status ->
+                            status.header().clusterId() != cluster.state().clusterId())
+                    .orElse(false);
+            if (other) {
+                findings.blocker(
+                        member.name(),
+                        "it answers for another cluster than the others",
+                        "check its data directory and initial-cluster-token, then member replace " + member.name());
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.HostReading;
+import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.kernel.output.ByteSize;
+
+/** Finds disks without room for the second copy of the database that a defragmentation writes. */
+final class DiskSpaceCheck implements DoctorCheck {
+
+    /** Bytes for the next files of the write-ahead log. */
+    private static final long LOG_FILES = 256L << 20;
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (MemberReadings member : cluster.members()) {
+            long needed = member.status().map(EndpointStatus::dbSizeInUse).orElse(0L) + LOG_FILES;
+            cluster.hosts()
+                    .of(member.name())
+                    .flatMap(HostReading::free)
+                    .filter(free -> free < needed)
+                    .ifPresent(free -> findings.warning(
+                            member.name(),
+                            "only " + ByteSize.text(free) + " are free on its disk, it needs " + ByteSize.text(needed),
+                            "delete old snapshots and data that was moved aside, or enlarge the disk"));
+        }
+    }
+}

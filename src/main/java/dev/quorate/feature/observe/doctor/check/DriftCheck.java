@@ -1,0 +1,32 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.kernel.finding.Location;
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
+
+/** Finds units, configurations, certificates and programs that differ from the cluster file. */
+final class DriftCheck implements DoctorCheck {
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (StepOutcome outcome : cluster.hosts().drift()) {
+            String member = outcome.step().target();
+            if (outcome.failure().isPresent()) {
+                findings.warning(member, outcome.failure().get().failure().what(), "cluster drift");
+            } else if (outcome.before() instanceof StepState.Needed needed) {
+                Severity severity = outcome.step().exposesSecrets() ? Severity.BLOCKER : Severity.WARNING;
+                findings.add(new Finding(
+                        severity,
+                        new Location.Named(member),
+                        "it differs from the cluster file: " + needed.why(),
+                        "cluster drift shows how; cluster up applies the file"));
+            } else if (outcome.before() instanceof StepState.Done done && done.differs()) {
+                done.warnings().forEach(warning -> findings.warning(member, warning, "cluster drift"));
+            }
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Findings;
+
+/** Finds an even number of voting members. */
+final class EvenVotersCheck implements DoctorCheck {
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        int voters = cluster.state().votes().voters();
+        if (voters > 1 && voters % 2 == 0) {
+            findings.note(
+                    voters + " voting members survive no more failures than " + (voters - 1),
+                    "cluster grow or cluster shrink by one");
+        }
+    }
+}

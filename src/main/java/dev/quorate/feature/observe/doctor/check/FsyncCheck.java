@@ -1,0 +1,22 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.kernel.finding.Findings;
+
+/** Finds disks that are slow to sync the write-ahead log (both alerts {@code etcdHighFsyncDurations}). */
+final class FsyncCheck implements DoctorCheck {
+
+    private static final LatencyLimits LIMITS =
+            new LatencyLimits("etcd_disk_wal_fsync_duration_seconds", 0.010, 0.5, 1);
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (MemberReadings member : cluster.members()) {
+            LIMITS.exceeded(member, _ -> true)
+                    .ifPresent(slow -> findings.add(slow.finding(
+                            "its disk takes up to " + slow.time() + " to sync its log, 10 ms are good",
+                            "give etcd a disk of its own, an SSD; look for what else writes there")));
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.Role;
+
+/** Finds learners that were not promoted. */
+final class LearnerCheck implements DoctorCheck {
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (MemberState member : cluster.state().members()) {
+            if (member.role() == Role.LEARNER) {
+                findings.warning(member.name(), "it is a learner: it has no vote", "member promote " + member.name());
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.session.health.MemberState;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds members that disagree on who the members are. */
+final class MemberListCheck implements DoctorCheck {
+
+    /**
+     * Members upgraded from an old 3.5 release may bring back members that were removed long ago (etcd-io/etcd issue 20967).
+     */
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        Set<String> usual = names(
+                cluster.state().members().stream().map(MemberState::member).toList());
+        for (MemberReadings member : cluster.members()) {
+            member.memberList()
+                    .map(list -> names(list.members()))
+                    .filter(own -> !own.equals(usual))
+                    .ifPresent(own -> findings.blocker(
+                            member.name(),
+                            "it knows other members than the others do: " + String.join(", ", own),
+                            "change no membership before all agree; if it stays so: member replace " + member.name()));
+        }
+    }
+
+    private static Set<String> names(List<Member> members) {
+        return members.stream()
+                .sorted(Comparator.comparing(Member::name).thenComparingLong(Member::id))
+                .map(member ->
+                        (member.started() ? member.name() : member.hexId()) + (member.learner() ? " (learner)" : ""))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+}

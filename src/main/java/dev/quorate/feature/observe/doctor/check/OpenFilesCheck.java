@@ -1,0 +1,28 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.kernel.finding.Findings;
+import java.util.Locale;
+
+/** Finds members that are close to their limit of open files. */
+final class OpenFilesCheck implements DoctorCheck {
+
+    private static final double OPEN_FILES = 0.8;
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (MemberReadings member : cluster.members()) {
+            member.metrics().ifPresent(period -> {
+                double open = period.after().value("process_open_fds").orElse(0.0);
+                double most = period.after().value("process_max_fds").orElse(Double.MAX_VALUE);
+                if (open > OPEN_FILES * most) {
+                    findings.warning(
+                            member.name(),
+                            String.format(Locale.ROOT, "it has %.0f of at most %.0f files open", open, most),
+                            "raise LimitNOFILE of its unit, or find clients that never disconnect");
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.kernel.finding.Findings;
+import java.util.List;
+import java.util.Set;
+
+/** Finds slow calls, if members run with {@code --metrics=extensive} (alert {@code etcdGRPCRequestsSlow}). */
+final class SlowRequestsCheck implements DoctorCheck {
+
+    private static final LatencyLimits LIMITS =
+            new LatencyLimits("grpc_server_handling_seconds", LatencyLimits.NEVER, LatencyLimits.NEVER, 0.15);
+
+    /** They read the whole database. */
+    private static final Set<String> ALWAYS_SLOW = Set.of("Defragment", "HashKV");
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (MemberReadings member : cluster.members()) {
+            for (String method : methods(member)) {
+                LIMITS.exceeded(
+                                member,
+                                sample -> sample.label("grpc_type").equals("unary")
+                                        && sample.label("grpc_method").equals(method))
+                        .ifPresent(slow -> findings.add(slow.finding(
+                                "calls of " + method + " take up to " + slow.time(),
+                                "ask for less at once; check its disk and its processors")));
+            }
+        }
+    }
+
+    private static List<String> methods(MemberReadings member) {
+        return member.metrics().stream()
+                .flatMap(period -> period.after().labels(LIMITS.histogram() + "_bucket", "grpc_method").stream())
+                .filter(method -> !ALWAYS_SLOW.contains(method))
+                .toList();
+    }
+}

@@ -1,0 +1,22 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.change.schedule.ScheduleStatus;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.HostReading;
+import dev.quorate.kernel.finding.Findings;
+import java.util.Map;
+
+/** Finds snapshot schedules that have failed, are stopped, are overdue or lack a member. */
+final class SnapshotScheduleCheck implements DoctorCheck {
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        Map<String, HostReading> hosts = cluster.hosts().answers();
+        hosts.forEach((member, host) -> ScheduleStatus.problemOf(
+                        host.schedule(), hosts.values().stream().map(HostReading::schedule))
+                .ifPresent(problem -> findings.warning(
+                        member,
+                        "snapshot schedule: " + problem,
+                        "fix the cause, then run snapshot schedule again with the same flags")));
+    }
+}

@@ -1,0 +1,23 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.Role;
+
+/** Finds members that were added but have never started. */
+final class UnstartedMemberCheck implements DoctorCheck {
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (MemberState member : cluster.state().members()) {
+            if (member.role() == Role.UNSTARTED) {
+                findings.warning(
+                        member.name(),
+                        "it was added at " + String.join(",", member.member().peerUrls()) + " and has never started",
+                        "start it, or take it out: member remove "
+                                + member.member().hexId());
+            }
+        }
+    }
+}

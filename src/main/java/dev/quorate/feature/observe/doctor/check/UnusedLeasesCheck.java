@@ -1,0 +1,19 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Findings;
+
+/** Finds clients that grant leases without using or revoking them. */
+final class UnusedLeasesCheck implements DoctorCheck {
+
+    private static final int MANY = 1000;
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        cluster.data()
+                .leases()
+                .filter(leases -> leases.all() >= MANY && 2 * leases.unused() > leases.looked())
+                .ifPresent(leases -> findings.warning(
+                        "there are " + leases.text(), "find the client that grants them; lease list shows them"));
+    }
+}

@@ -1,0 +1,189 @@
+package dev.quorate.feature.observe.status;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.session.Connections;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.Reply;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberQuotas;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.Metrics;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.ProbeTimeouts;
+import dev.quorate.session.health.SizeLog;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Gathers what {@code status} shows. This usually takes no longer than the dial timeout, and never longer than the dial
+ * timeout and the command timeout together.
+ */
+public final class ClusterStatus {
+
+    private static final String START_TIME = "process_start_time_seconds";
+
+    private final Sessions sessions;
+    private final Connections connections;
+    private final Clock clock;
+    private final Function<String, KnownBackups> backups;
+    private final SizeLog sizes;
+
+    /** @param backups of a cluster, by its name */
+    ClusterStatus(
+            Sessions sessions,
+            Connections connections,
+            Clock clock,
+            Function<String, KnownBackups> backups,
+            SizeLog sizes) {
+        this.sessions = sessions;
+        this.connections = connections;
+        this.clock = clock;
+        this.backups = backups;
+        this.sizes = sizes;
+    }
+
+    /** Uses the session as later lines will see it, unless only this line has a login for the same cluster. */
+    StatusReport lookFromNowOn() throws Exception {
+        boolean ownLogin = sessions.current().login().isPresent()
+                && sessions.standing().login().isEmpty();
+        if (ownLogin && sessions.current().cluster().equals(sessions.standing().cluster())) {
+            return look();
+        }
+        return sessions.under(sessions.standing(), this::look);
+    }
+
+    /** A warning about the connection, if there is one. */
+    Optional<String> warning() {
+        return sessions.current().warning();
+    }
+
+    StatusReport look() throws InterruptedException {
+        Optional<String> cluster = sessions.current().cluster();
+        Timeouts timeouts = sessions.current().etcd().timeouts();
+        EtcdClient client = connections.client();
+        long start = System.nanoTime();
+        ProbeResult look = ClusterProbe.look(client, ProbeTimeouts.within(timeouts));
+        Duration taken = Duration.ofNanos(System.nanoTime() - start);
+        requireTold(look);
+        return switch (look) {
+            case ProbeResult.Nothing nothing -> new SilentReport(cluster, nothing.replies());
+            case ClusterState state -> {
+                sizes.add(state);
+                Duration deadline = timeForDetails(timeouts, taken);
+                Map<Endpoint, Long> days = certificateDays(client, state, deadline);
+                Map<Endpoint, Metrics> metrics = metrics(client, state, deadline.multipliedBy(2));
+                yield new MembersReport(
+                        cluster,
+                        state,
+                        days,
+                        quotas(state, metrics),
+                        unready(client, state, timeouts.dial()),
+                        uptimes(metrics),
+                        cluster.map(backups).orElse(KnownBackups.NONE));
+            }
+        };
+    }
+
+    /**
+     * As long as the first queries took, since a slow server will be slow here too; but at least a fifth of the dial
+     * timeout, and at most the time that is left.
+     */
+    private static Duration timeForDetails(Timeouts timeouts, Duration taken) {
+        Duration moment = timeouts.dial().dividedBy(5);
+        Duration left = timeouts.dial().plus(timeouts.command()).minus(taken);
+        Duration wanted = taken.compareTo(moment) > 0 ? taken : moment;
+        return wanted.compareTo(left) > 0 ? left : wanted;
+    }
+
+    private static void requireTold(ProbeResult look) {
+        look.refusal().ifPresent(failure -> {
+            boolean wrongPassword = failure.refusal() == Refusal.WRONG_PASSWORD;
+            throw new OperatorException(
+                    wrongPassword
+                            ? failure
+                            : failure.withHint("status needs a user with the role root: set user root"));
+        });
+    }
+
+    /** The problems reported by the health checks of members that otherwise answer normally. */
+    private static Map<Endpoint, String> unready(EtcdClient client, ClusterState state, Duration patience)
+            throws InterruptedException {
+        List<Endpoint> healthy = state.members().stream()
+                .filter(MemberState::healthy)
+                .flatMap(member -> member.endpoint().stream())
+                .toList();
+        Map<Endpoint, String> complaints = new LinkedHashMap<>();
+        for (Reply<Optional<String>> reply :
+                EndpointQuery.ask(healthy, patience.multipliedBy(2), endpoint -> client.unready(endpoint, patience))) {
+            reply.value().flatMap(found -> found).ifPresent(found -> complaints.put(reply.endpoint(), found));
+        }
+        return complaints;
+    }
+
+    /** The whole days until the certificate of each answering member expires; negative if it has expired. */
+    private Map<Endpoint, Long> certificateDays(EtcdClient client, ClusterState state, Duration deadline)
+            throws InterruptedException {
+
+        Map<Endpoint, Long> days = new LinkedHashMap<>();
+        for (Reply<Optional<X509Certificate>> reply :
+                EndpointQuery.ask(answering(state), deadline, client::serverCertificate)) {
+            reply.value().flatMap(found -> found).ifPresent(found -> days.put(reply.endpoint(), daysLeft(found)));
+        }
+        return days;
+    }
+
+    private long daysLeft(X509Certificate certificate) {
+        Duration left =
+                Duration.between(clock.instant(), certificate.getNotAfter().toInstant());
+        return Math.floorDiv(left.toSeconds(), ChronoUnit.DAYS.getDuration().toSeconds());
+    }
+
+    private static List<Endpoint> answering(ClusterState state) {
+        return state.members().stream()
+                .filter(member -> member.status().isPresent())
+                .flatMap(member -> member.endpoint().stream())
+                .toList();
+    }
+
+    private static Map<Endpoint, Metrics> metrics(EtcdClient client, ClusterState state, Duration deadline)
+            throws InterruptedException {
+        Map<Endpoint, Metrics> metrics = new LinkedHashMap<>();
+        for (Reply<String> reply : EndpointQuery.ask(answering(state), deadline, client::metrics)) {
+            reply.value()
+                    .ifPresent(page -> metrics.put(
+                            reply.endpoint(), Metrics.parse(page, List.of(MemberQuotas.METRIC, START_TIME))));
+        }
+        return metrics;
+    }
+
+    private static Map<Endpoint, Long> quotas(ClusterState state, Map<Endpoint, Metrics> metrics) {
+        Map<Endpoint, Long> quotas = new LinkedHashMap<>();
+        for (MemberState member : state.members()) {
+            MemberQuotas.of(member, member.endpoint().map(metrics::get))
+                    .ifPresent(quota -> member.endpoint().ifPresent(endpoint -> quotas.put(endpoint, quota)));
+        }
+        return quotas;
+    }
+
+    /** By the member's clock at its start and this machine's now; zero if the member's is ahead. */
+    private Map<Endpoint, Duration> uptimes(Map<Endpoint, Metrics> metrics) {
+        Map<Endpoint, Duration> uptimes = new LinkedHashMap<>();
+        long now = clock.instant().getEpochSecond();
+        metrics.forEach((endpoint, found) -> found.value(START_TIME)
+                .ifPresent(start -> uptimes.put(endpoint, Duration.ofSeconds(Math.max(0, now - start.longValue())))));
+        return uptimes;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.quorate.feature.observe.status;
+
+import dev.quorate.adapter.etcd.Advisories;
+import dev.quorate.adapter.etcd.Advisory;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.View;
+import dev.quorate.session.Connections;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.ProbeTimeouts;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The version of etcd that each member runs, and its known problems: {@code version --cluster}. */
+public final class ClusterVersions {
+
+    private final Sessions sessions;
+    private final Connections connections;
+
+    public ClusterVersions(Sessions sessions, Connections connections) {
+        this.sessions = sessions;
+        this.connections = connections;
+    }
+
+    public View look() throws InterruptedException {
+        ProbeTimeouts time = ProbeTimeouts.within(sessions.current().etcd().timeouts());
+        return switch (ClusterProbe.look(connections.client(), time)) {
+            case ClusterState state -> new VersionsView(state, advisories(state));
+            case ProbeResult.Nothing nothing ->
+                throw nothing.refusal()
+                        .map(OperatorException::new)
+                        .orElseGet(() -> OperatorException.of(
+                                ExitCode.BAD_CONNECTION, "no endpoint answers", "run status to see why"));
+        };
+    }
+
+    static List<Advisory> advisories(ClusterState state) {
+        return Advisories.known().concerning(versions(state));
+    }
+
+    private static Set<EtcdVersion> versions(ClusterState state) {
+        return state.members().stream()
+                .flatMap(member -> member.status().stream())
+                .map(EndpointStatus::version)
+                .flatMap(version -> EtcdVersion.parse(version).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The most severe advisory in one line, and how many more there are. */
+    static Optional<String> worst(ClusterState state) {
+        List<Advisory> advisories = advisories(state);
+        if (advisories.isEmpty()) {
+            return Optional.empty();
+        }
+        String more = advisories.size() == 1 ? "" : "; " + (advisories.size() - 1) + " more: version --cluster";
+        Advisory worst = advisories.getFirst();
+        String versions = versions(state).stream()
+                .filter(worst::concerns)
+                .map(EtcdVersion::toString)
+                .collect(Collectors.joining(", "));
+        return Optional.of("etcd " + versions + ", " + worst.severity() + ": " + worst.what() + ", fixed in "
+                + worst.fixed() + more);
+    }
+}

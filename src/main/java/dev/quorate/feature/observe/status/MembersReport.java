@@ -1,0 +1,110 @@
+package dev.quorate.feature.observe.status;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.View;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The status of a cluster whose members are known.
+ *
+ * @param certificateDays days until the certificate at each endpoint expires
+ * @param quotas maximum size of the database at each endpoint in bytes, as far as known
+ * @param unready why the member at an endpoint is not ready to serve clients, though it answers
+ * @param uptimes the time since the member at each endpoint was started, as far as known
+ */
+record MembersReport(
+        Optional<String> cluster,
+        ClusterState state,
+        Map<Endpoint, Long> certificateDays,
+        Map<Endpoint, Long> quotas,
+        Map<Endpoint, String> unready,
+        Map<Endpoint, Duration> uptimes,
+        KnownBackups backups)
+        implements StatusReport {
+
+    MembersReport {
+        certificateDays = Map.copyOf(certificateDays);
+        quotas = Map.copyOf(quotas);
+        unready = Map.copyOf(unready);
+        uptimes = Map.copyOf(uptimes);
+    }
+
+    @Override
+    public View view() {
+        List<MemberRow> rows = state.members().stream()
+                .map(member -> MemberRow.of(member, this))
+                .toList();
+        return new StatusView(this, rows, verdict());
+    }
+
+    /** Advice on the quorum and on alarms comes before advice on database space. */
+    private QuorumSummary verdict() {
+        QuorumSummary verdict = QuorumSummary.of(state);
+        return verdict.next().isEmpty()
+                ? new QuorumSummary(
+                        verdict.text(),
+                        DatabaseSpace.of(this).map(DatabaseSpace::next).orElse(""))
+                : verdict;
+    }
+
+    Optional<Long> certificateDays(MemberState member) {
+        return member.endpoint().map(certificateDays::get);
+    }
+
+    Optional<Duration> uptime(MemberState member) {
+        return member.endpoint().map(uptimes::get);
+    }
+
+    /** The members that were started within the last hour: {@code started: etcd1, etcd3 12 min ago; etcd2 just now}. */
+    Optional<String> recentStarts() {
+        Map<Long, String> names = new TreeMap<>(Comparator.reverseOrder());
+        for (MemberState member : state.members()) {
+            uptime(member)
+                    .filter(time -> time.toHours() == 0)
+                    .ifPresent(
+                            time -> names.merge(time.toMinutes(), member.name(), (some, more) -> some + ", " + more));
+        }
+        return names.entrySet().stream()
+                .map(group ->
+                        group.getValue() + (group.getKey() == 0 ? " just now" : " " + group.getKey() + " min ago"))
+                .reduce((some, more) -> some + "; " + more)
+                .map(text -> "started: " + text);
+    }
+
+    Optional<Long> quota(MemberState member) {
+        return member.endpoint().map(quotas::get);
+    }
+
+    Optional<String> unready(MemberState member) {
+        return member.endpoint().map(unready::get);
+    }
+
+    @Override
+    public List<String> problems() {
+        return state.members().stream()
+                .flatMap(member -> member
+                        .failure()
+                        .map(Failure::what)
+                        .or(() -> unready(member).map(why -> "not ready: " + why))
+                        .map(problem -> member.name() + ": " + problem)
+                        .stream())
+                .toList();
+    }
+
+    @Override
+    public void requireQuorum() {
+        if (!state.quorum()) {
+            throw OperatorException.of(ExitCode.ERROR, "the cluster has no quorum");
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package dev.quorate.feature.observe.status;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.View;
+import dev.quorate.session.Reply;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The status of a cluster of which no endpoint answered, so that its members are not known either. */
+record SilentReport(Optional<String> cluster, List<Reply<?>> replies) implements StatusReport {
+
+    static final String VERDICT = "unknown: no endpoint answers";
+
+    @Override
+    public View view() {
+        return new SilentView(this);
+    }
+
+    /** Empty, because the view already shows them. */
+    @Override
+    public List<String> problems() {
+        return List.of();
+    }
+
+    @Override
+    public void requireQuorum() {
+        String hint = replies.stream()
+                .flatMap(reply -> reply.failure().stream())
+                .map(Failure::hint)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse("check the endpoints: context explain shows where they came from");
+        throw OperatorException.of(ExitCode.BAD_CONNECTION, "none of " + replies.size() + " endpoints answers", hint);
+    }
+}

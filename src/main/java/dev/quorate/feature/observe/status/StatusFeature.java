@@ -1,0 +1,50 @@
+package dev.quorate.feature.observe.status;
+
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.journal.SeenSchedule;
+import dev.quorate.feature.Feature;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.View;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The state of a cluster at a glance.
+ *
+ * @param lastSaved when the newest snapshot of a cluster on this machine was saved
+ */
+public record StatusFeature(SharedServices shared, Function<String, Optional<Instant>> lastSaved) implements Feature {
+
+    @Override
+    public List<CommandGroup> commands() {
+        return List.of(new StatusCommands(status()));
+    }
+
+    /** Prints the status of the cluster that later lines will use. */
+    public void print(Invocation line) throws Exception {
+        StatusReport report = status().lookFromNowOn();
+        line.print(report.view());
+        report.problems().forEach(line::note);
+    }
+
+    private ClusterStatus status() {
+        return new ClusterStatus(
+                shared.sessions(), shared.connections(), shared.clock(), this::backups, shared.sizes());
+    }
+
+    private KnownBackups backups(String cluster) {
+        return new KnownBackups(
+                lastSaved.apply(cluster),
+                SeenSchedule.of(new ClusterHome(shared.home().cluster(cluster))),
+                shared.clock().instant());
+    }
+
+    /** The version of etcd that each member of the session's cluster runs. */
+    public View versions() throws InterruptedException {
+        return new ClusterVersions(shared.sessions(), shared.connections()).look();
+    }
+}

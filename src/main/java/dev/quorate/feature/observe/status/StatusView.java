@@ -1,0 +1,146 @@
+package dev.quorate.feature.observe.status;
+
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.kernel.output.GoText;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import dev.quorate.session.health.MemberState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verdict) implements View {
+
+    @Override
+    public Tree tree() {
+        Tree.Builder fields = Tree.fields();
+        report.cluster().ifPresent(name -> fields.put("cluster", name));
+        fields.put("cluster_id", Long.toHexString(report.state().clusterId()))
+                .put("quorum", quorum())
+                .put("verdict", verdict.text());
+        putUnlessEmpty(fields, "next", verdict.next());
+        DatabaseSpace.of(report).ifPresent(space -> fields.put("revision", space.revision()));
+        ClusterVersions.worst(report.state()).ifPresent(text -> fields.put("advisory", text));
+        StorageFormat.of(report.state()).target().ifPresent(target -> fields.put("downgrade_target", target));
+        report.state().leader().ifPresent(leader -> fields.put("leader", leader.name()));
+        report.backups().putInto(fields);
+        return fields.put("members", Tree.array(rows.stream().map(this::member).toList()))
+                .build();
+    }
+
+    private Tree quorum() {
+        Quorum votes = report.state().votes();
+        return Tree.fields()
+                .put("present", report.state().quorum())
+                .put("voters", votes.voters())
+                .put("healthy", votes.healthy())
+                .put("needed", votes.needed())
+                .put("may_fail", votes.tolerance())
+                .put("missing", votes.missing())
+                .build();
+    }
+
+    private Tree member(MemberRow row) {
+        MemberState state = row.state();
+        Tree.Builder fields = Tree.fields()
+                .put("name", state.member().name())
+                .put("id", state.member().hexId())
+                .put("endpoint", row.endpoint())
+                .put("role", state.role().toString())
+                .put("healthy", state.healthy());
+        state.status().ifPresent(status -> put(status, row, fields));
+        row.quota().ifPresent(quota -> fields.put("db_quota", quota));
+        report.uptime(state).ifPresent(time -> fields.put("uptime_seconds", time.toSeconds()));
+        row.unready().ifPresent(why -> fields.put("not_ready", why));
+        row.certificateDays().ifPresent(days -> fields.put("certificate_days", days));
+        putUnlessEmpty(fields, "error", row.error());
+        return fields.build();
+    }
+
+    private static void put(EndpointStatus status, MemberRow row, Tree.Builder fields) {
+        fields.put("version", status.version());
+        putUnlessEmpty(fields, "storage_version", status.storage().version());
+        fields.put("db_size", status.dbSize())
+                .put("db_size_in_use", status.dbSizeInUse())
+                .put("raft_term", Tree.ofUnsigned(status.raftTerm()))
+                .put("raft_index", Tree.ofUnsigned(status.raftIndex()))
+                .put("raft_lag", row.lag().orElse(0L))
+                .put("latency_ms", Tree.of(Math.round(row.state().latency().toNanos() / 1e3) / 1e3))
+                .put(
+                        "alarms",
+                        Tree.array(row.alarms().stream()
+                                .map(Alarm::type)
+                                .map(type -> Tree.of(type.name()))
+                                .toList()));
+    }
+
+    private static void putUnlessEmpty(Tree.Builder fields, String name, String text) {
+        if (!text.isEmpty()) {
+            fields.put(name, text);
+        }
+    }
+
+    @Override
+    public Table table() {
+        return Table.leftAligned(
+                        MemberRow.COLUMNS, rows.stream().map(MemberRow::cells).toList())
+                .withCaption(caption())
+                .withExpendable(expendable());
+    }
+
+    /**
+     * The columns to drop on a narrow terminal: first those without content, then those that matter least in an
+     * emergency.
+     */
+    private List<String> expendable() {
+        List<String> expendable = new ArrayList<>();
+        if (report.state().alarms().isEmpty()) {
+            expendable.add("alarms");
+        }
+        if (rows.stream().allMatch(row -> row.certificateDays().isEmpty())) {
+            expendable.add("cert");
+        }
+        expendable.addAll(List.of("in use", "latency", "lag", "version"));
+        return expendable;
+    }
+
+    private String caption() {
+        String space = space().map(text -> text + "\n").orElse("")
+                + ClusterVersions.worst(report.state()).map(text -> text + "\n").orElse("");
+        String backups =
+                report.backups().lines().stream().map(text -> text + "\n").collect(Collectors.joining());
+        String next = verdict.next().isEmpty() ? "" : "\nnext: " + verdict.next();
+        return report.recentStarts().map(text -> text + "\n").orElse("") + space + backups + verdict.text() + next;
+    }
+
+    private Optional<String> space() {
+        String format = StorageFormat.of(report.state()).text();
+        return DatabaseSpace.of(report).map(space -> space.text() + (format.isEmpty() ? "" : "; " + format));
+    }
+
+    @Override
+    public boolean tabular() {
+        return true;
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        table().writeLines(out);
+        caption().lines().forEach(out::line);
+    }
+
+    @Override
+    public void fields(LineSink out) {
+        table().writeFields(out);
+        space().ifPresent(text -> out.line("\"space\" : " + GoText.quote(text)));
+        ClusterVersions.worst(report.state()).ifPresent(text -> out.line("\"advisory\" : " + GoText.quote(text)));
+        report.backups().lines().forEach(text -> out.line("\"backup\" : " + GoText.quote(text)));
+        out.line("\"verdict\" : " + GoText.quote(verdict.text()));
+        out.line("\"next\" : " + GoText.quote(verdict.next()));
+    }
+}

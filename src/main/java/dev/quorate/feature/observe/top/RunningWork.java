@@ -1,0 +1,24 @@
+package dev.quorate.feature.observe.top;
+
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.ClusterLock;
+import dev.quorate.session.QuorateHome;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The jobs of this console, and the plan that another console on this machine runs on the cluster. */
+record RunningWork(Supplier<List<String>> jobs, QuorateHome home) {
+
+    /** One line for each. */
+    List<String> lines(ClusterReading reading) {
+        Path directory = reading.name()
+                .map(home::cluster)
+                .orElseGet(() -> home.seen(reading.state().clusterId()));
+        return Stream.concat(
+                        ClusterLock.otherHolder(new ClusterHome(directory)).map(plan -> "plan: " + plan).stream(),
+                        jobs.get().stream().map(job -> "job " + job))
+                .toList();
+    }
+}

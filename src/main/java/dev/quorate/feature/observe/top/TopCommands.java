@@ -1,0 +1,70 @@
+package dev.quorate.feature.observe.top;
+
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.LiveScreen;
+import dev.quorate.kernel.output.OutputFormat;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The command {@code top}. */
+final class TopCommands implements CommandGroup {
+
+    private static final Flag<Boolean> BATCH =
+            Flag.bool("batch", "print one result after another instead of a live view");
+    private static final Flag<Optional<Integer>> COUNT = Flag.optional(
+                    "count", ValueTypes.COUNT, "number of results to print; implies --batch")
+            .shortName('n');
+    private static final Flag<Duration> INTERVAL = Flag.value(
+            "interval",
+            TopInterval.TYPE,
+            Duration.ofSeconds(1),
+            "how often to query each member; metrics at most every 5s");
+
+    private final ClusterMonitors monitors;
+
+    TopCommands(ClusterMonitors monitors) {
+        this.monitors = monitors;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("top", "Shows live what the members are doing")
+                .group("Health")
+                .answeredByMembers()
+                .notRepeatable()
+                .details("""
+                    Shows quorum, leader, alarms and writes of the cluster and, for each member, its role, latency, raft lag, \
+                    database, disk and network times, requests and certificate. A member that hangs does not delay the \
+                    others.
+
+                    Keys: q quits, s sorts by the next column, Enter shows one member, p pauses, + and - change the \
+                    interval, h explains the columns. Without a terminal, results are printed one after another.
+
+                      top
+                      top --interval 5s
+                      top -n 1 -w json\
+                    """)
+                .flags(BATCH, COUNT, INTERVAL)
+                .runs(this::top));
+    }
+
+    private void top(Invocation line) throws InterruptedException {
+        try (ClusterMonitor monitor = monitors.start(line.get(INTERVAL))) {
+            Optional<LiveScreen> screen = isLive(line) ? line.openScreen() : Optional.empty();
+            if (screen.isPresent()) {
+                monitors.live(monitor).run(screen.get());
+            } else {
+                monitors.batch(monitor).run(line.get(COUNT), line::print);
+            }
+        }
+    }
+
+    private static boolean isLive(Invocation line) {
+        return !line.get(BATCH) && line.get(COUNT).isEmpty() && line.format() == OutputFormat.AUTO;
+    }
+}

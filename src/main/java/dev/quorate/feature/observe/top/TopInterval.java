@@ -1,0 +1,22 @@
+package dev.quorate.feature.observe.top;
+
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import java.time.Duration;
+
+/** The values that {@code --interval} accepts. */
+final class TopInterval {
+
+    private static final Duration SHORTEST = Duration.ofMillis(200);
+
+    static final ValueType<Duration> TYPE = ValueType.of("duration", word -> {
+        Duration interval = ValueTypes.DURATION.parse(word);
+        if (interval.compareTo(SHORTEST) < 0) {
+            throw new BadValueException("it is shorter than 200ms");
+        }
+        return interval;
+    });
+
+    private TopInterval() {}
+}

@@ -1,0 +1,52 @@
+package dev.quorate.feature.practice.drill;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import java.nio.file.Files;
+import java.util.List;
+
+/** Members crash and have no data afterwards. */
+record DiskLoss() implements Disaster {
+
+    @Override
+    public Stage check(DrillContext drill) {
+        return drill.onVictims(member -> new HiddenData(member.node()).check());
+    }
+
+    @Override
+    public List<Stage> cause(DrillContext drill) {
+        return List.of(drill.crashVictims(), drill.onVictims(member -> new HiddenData(member.node()).hide()));
+    }
+
+    @Override
+    public List<Stage> undo(DrillContext drill) {
+        return List.of(
+                drill.onVictims(member -> new HiddenData(member.node()).checkNoOtherData()),
+                drill.onVictims(member -> checkStillMember(drill, member.node())),
+                drill.onVictims(member -> new HiddenData(member.node()).putBack()));
+    }
+
+    /** If the others went on without them, members with their old data could serve as a second cluster. */
+    private static Step checkStillMember(DrillContext drill, Node node) {
+        return new CheckRequirement(
+                node.name(),
+                () -> !new HiddenData(node).exists()
+                        || (!Files.exists(drill.cluster().home().recovery()) && !isRemoved(drill, node)),
+                "its old data cannot be put back: it has been removed from the cluster, or a recovery is not complete",
+                "complete the recovery, or run: member replace " + node.name());
+    }
+
+    private static boolean isRemoved(DrillContext drill, Node node) throws InterruptedException {
+        try (EtcdClient client =
+                drill.cluster().etcd(drill.cluster().currentBut(node.name())).connect()) {
+            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                    && state.members().stream()
+                            .noneMatch(member -> member.name().equals(node.name()));
+        }
+    }
+}

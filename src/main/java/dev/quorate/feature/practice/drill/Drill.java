@@ -1,0 +1,56 @@
+package dev.quorate.feature.practice.drill;
+
+import java.util.Locale;
+
+/** The drills, each with its disaster and the members that it hits. */
+enum Drill {
+    DISK_LOST("one member has lost its disk", Victims.FOLLOWER, new DiskLoss()),
+    HOST_LOST("the host of one member is gone for good", Victims.FOLLOWER, new HostLoss()),
+    QUORUM_LOST("all members but one have lost their disks", Victims.ALL_BUT_ONE, new DiskLoss()),
+    ALL_LOST("all hosts are gone; only a snapshot is left", Victims.ALL, new HostLoss()),
+    NO_SPACE("the database has reached its quota", Victims.FOLLOWER, new FullDatabase()),
+    CERTIFICATES_EXPIRED("all certificates have expired", Victims.ALL, new CertificateExpiry()),
+    CA_ROTATED("members trust a new CA that signed no certificate", Victims.ALL_BUT_ONE, new WrongAuthority()),
+    KEYS_DELETED("a prefix was deleted by mistake", Victims.NONE, new PrefixDeletion()),
+    CORRUPT_MEMBER("the database of one member has a wrong value", Victims.FOLLOWER, DataDamage.DATABASE),
+    NETWORK_SPLIT("the network cuts one member off from the others", Victims.FOLLOWER, new NetworkPartition()),
+    SNAPSHOT_DAMAGED("all disks are lost, and two snapshots are damaged", Victims.ALL, new SnapshotDamage()),
+    UPGRADE_STOPPED("an upgrade stopped after the first member", Victims.FOLLOWER, new PartialUpgrade()),
+    TWO_CLUSTERS("a member started a second cluster with the same token", Victims.FOLLOWER, new SecondCluster()),
+    LOCKED_OUT("authentication is on, and root's password is lost", Victims.NONE, new LostPassword()),
+    FAILING_DISK("the leader crashed, and its disk returns wrong data", Victims.LEADER, DataDamage.LOG);
+
+    private final String text;
+    private final Victims victims;
+
+    @SuppressWarnings("ImmutableEnumChecker") // disasters have no state
+    private final Disaster disaster;
+
+    Drill(String text, Victims victims, Disaster disaster) {
+        this.text = text;
+        this.victims = victims;
+        this.disaster = disaster;
+    }
+
+    /** As it is typed: {@code disk-lost}. */
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    String text() {
+        return text;
+    }
+
+    Victims victims() {
+        return victims;
+    }
+
+    Disaster disaster() {
+        return disaster;
+    }
+
+    /** Whether no member keeps its data, so that no repair can keep the writes after the snapshot. */
+    boolean leavesOnlySnapshot() {
+        return this == ALL_LOST || this == SNAPSHOT_DAMAGED;
+    }
+}

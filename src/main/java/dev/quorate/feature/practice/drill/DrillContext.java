@@ -1,0 +1,140 @@
+package dev.quorate.feature.practice.drill;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.Services;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.member.StartMember;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.MemberSettings;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/** What a disaster makes its steps from. */
+record DrillContext(OperationContext cluster, DrillRecord record, DrillTools tools) {
+
+    @FunctionalInterface
+    interface Calls {
+        void make(EtcdClient client) throws InterruptedException;
+    }
+
+    String name() {
+        return cluster.spec().name();
+    }
+
+    Host here() {
+        return cluster.tools().here();
+    }
+
+    DrillKeys keys() {
+        return record.keys();
+    }
+
+    /** The snapshot that is saved before the disaster. */
+    Path snapshot() {
+        return snapshot(cluster.home(), record.mark());
+    }
+
+    static Path snapshot(ClusterHome home, String mark) {
+        return home.directory().resolve("snapshots").resolve("before-drill-" + mark + ".db");
+    }
+
+    /** The members that the disaster hits, except those that have left the cluster or their host since. */
+    List<NodeLayout> victims() {
+        return cluster.current().stream()
+                .filter(layout -> isVictim(layout.member()))
+                .toList();
+    }
+
+    private boolean isVictim(NodeSpec member) {
+        return record.victims().contains(member.name())
+                && record.before()
+                        .spec()
+                        .member(member.name())
+                        .filter(old -> old.address().equals(member.address()))
+                        .isPresent();
+    }
+
+    Stage onVictims(Function<NodeLayout, Step> step) {
+        return Stage.parallel(victims(), step);
+    }
+
+    /** A stage that calls the cluster. */
+    Stage calling(String title, String change, Calls calls) {
+        return Stage.of(DrillStep.once(title, name(), change, () -> {
+            try (EtcdClient client = cluster.etcd().connect()) {
+                calls.make(client);
+            }
+        }));
+    }
+
+    Stage crashVictims() {
+        return onVictims(layout ->
+                DrillStep.once("crash member", layout.member().name(), "kill etcd", () -> crash(layout.node())));
+    }
+
+    /** Kills a member, and keeps systemd from starting it again. */
+    static void crash(Node node) throws InterruptedException {
+        Services services = node.host().services();
+        if (services.status(node.service()).alive()) {
+            services.kill(node.service());
+        }
+        services.stop(node.service());
+    }
+
+    /** Unlike {@link StartMember}, this is shown by a dry run, in which the members still run. */
+    Stage startVictims() {
+        return onVictims(layout -> DrillStep.once(
+                "start member",
+                layout.member().name(),
+                "start etcd",
+                () -> DrillStep.run(new StartMember(layout.node()))));
+    }
+
+    /** @throws OperatorException if the cluster serves, but would not while {@code node} is stopped */
+    void requireQuorumWithout(Node node) throws InterruptedException {
+        try (EtcdClient client = cluster.etcd().connect()) {
+            if (ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                    && state.quorum()
+                    && state.votes().tolerance() == 0
+                    && state.members().stream()
+                            .anyMatch(member -> member.name().equals(node.name()) && member.healthy())) {
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "restarting " + node.name() + " would cost the quorum",
+                        "repair the other members first");
+            }
+        }
+    }
+
+    /** The members that the disaster hit, on the hosts that they had then. */
+    List<NodeLayout> originalVictims() {
+        return record.before().spec().members().stream()
+                .filter(old -> record.victims().contains(old.name()))
+                .map(old -> cluster.layout(old, MemberSettings.State.NEW))
+                .toList();
+    }
+
+    Stage awaitHealthy() {
+        return Stage.of(cluster.awaitHealthy());
+    }
+
+    Step checkAuthorityKey() {
+        return new CheckRequirement(
+                name(),
+                () -> cluster.pki().hasAuthority() && cluster.pki().signsHere(),
+                "this drill needs the key of the CA, which is not on this machine",
+                "import it: pki import");
+    }
+}

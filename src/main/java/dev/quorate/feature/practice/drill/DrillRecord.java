@@ -1,0 +1,115 @@
+package dev.quorate.feature.practice.drill;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.model.spec.file.ClusterDocument;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+
+/**
+ * The drill that is running on a cluster.
+ *
+ * @param mark a timestamp, part of the names of its keys and snapshots
+ * @param victims the names of the members that it hits
+ * @param before the cluster file when it began
+ * @param disaster when the disaster was complete; empty until then
+ * @param repaired when a check first passed
+ */
+record DrillRecord(
+        Drill drill,
+        String mark,
+        List<String> victims,
+        ClusterDocument before,
+        Optional<Instant> disaster,
+        Optional<Instant> repaired) {
+
+    DrillRecord {
+        victims = List.copyOf(victims);
+    }
+
+    DrillKeys keys() {
+        return new DrillKeys(mark);
+    }
+
+    DrillRecord withDisaster(Instant time) {
+        return new DrillRecord(drill, mark, victims, before, Optional.of(time), repaired);
+    }
+
+    DrillRecord withRepair(Instant time) {
+        return new DrillRecord(drill, mark, victims, before, disaster, Optional.of(repaired.orElse(time)));
+    }
+
+    Optional<Duration> timeToRepair() {
+        return disaster.flatMap(from -> repaired.map(to -> Duration.between(from, to)));
+    }
+
+    private static Path file(ClusterHome home) {
+        return home.drill().resolve("drill.properties");
+    }
+
+    /** @throws OperatorException if no drill is running */
+    static DrillRecord require(KnownCluster cluster) {
+        return find(cluster.home())
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "no drill is running on " + cluster.spec().name(),
+                        "choose one from drill list, then: drill start NAME"));
+    }
+
+    /** @throws OperatorException if the record cannot be read */
+    static Optional<DrillRecord> find(ClusterHome home) {
+        if (!Files.exists(file(home))) {
+            return Optional.empty();
+        }
+        try {
+            Properties values = new Properties();
+            values.load(new StringReader(Files.readString(file(home))));
+            return Optional.of(new DrillRecord(
+                    Drill.valueOf(required(values, "drill")),
+                    required(values, "mark"),
+                    required(values, "victims").lines().toList(),
+                    ClusterDocument.parse(home.file(), required(values, "before")),
+                    Optional.ofNullable(values.getProperty("disaster")).map(Instant::parse),
+                    Optional.ofNullable(values.getProperty("repaired")).map(Instant::parse)));
+        } catch (IOException | IllegalArgumentException | DateTimeException e) {
+            Failure failure = Failure.of(ExitCode.IO, "cannot read the record of the drill, " + file(home));
+            throw new OperatorException(failure.withHint("move " + home.drill() + " aside, then run recover"), e);
+        }
+    }
+
+    private static String required(Properties values, String name) throws IOException {
+        return Optional.ofNullable(values.getProperty(name)).orElseThrow(() -> new IOException(name + " is missing"));
+    }
+
+    void write(ClusterHome home) {
+        Properties values = new Properties();
+        values.setProperty("drill", drill.name());
+        values.setProperty("mark", mark);
+        values.setProperty("victims", String.join("\n", victims));
+        values.setProperty("before", before.text());
+        disaster.ifPresent(time -> values.setProperty("disaster", time.toString()));
+        repaired.ifPresent(time -> values.setProperty("repaired", time.toString()));
+        try {
+            StringWriter text = new StringWriter();
+            values.store(text, "The drill that is running. 'drill end' deletes this file.");
+            PrivateFiles.createFolder(home.drill());
+            AtomicFile.write(file(home), text.toString());
+        } catch (IOException e) {
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + file(home)), e);
+        }
+    }
+}

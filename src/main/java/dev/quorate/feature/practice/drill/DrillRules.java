@@ -1,0 +1,75 @@
+package dev.quorate.feature.practice.drill;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.file.ClusterFiles;
+
+/** When a drill may start or end. */
+final class DrillRules {
+
+    private static final int FEWEST_MEMBERS = 3;
+
+    private DrillRules() {}
+
+    static boolean isSandbox(KnownCluster cluster) {
+        return cluster.spec().name().equals(ClusterFiles.PRACTICE)
+                && !cluster.spec().service().onHosts();
+    }
+
+    /** {@code --yes} is typed out of habit, and does not say which cluster was meant. */
+    static void requireNamed(Invocation line, KnownCluster cluster, Drill drill) {
+        if (line.assumeYes()
+                && !line.dryRun()
+                && !isSandbox(cluster)
+                && line.get(ClusterChoice.NAME).isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "a drill breaks %s, so --yes needs the name of the cluster"
+                            .formatted(cluster.spec().name()),
+                    "drill start %s %s --yes"
+                            .formatted(drill.word(), cluster.spec().name()));
+        }
+    }
+
+    static void requireNoDrill(KnownCluster cluster) {
+        DrillRecord.find(cluster.home()).ifPresent(running -> {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the drill %s is still running on %s"
+                            .formatted(running.drill().word(), cluster.spec().name()),
+                    "end it first: drill end " + cluster.spec().name());
+        });
+    }
+
+    static void requireBuilt(KnownCluster cluster) {
+        String name = cluster.spec().name();
+        if (cluster.isNew()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT, name + " has not been created yet", "cluster up " + name);
+        }
+        if (cluster.spec().members().size() < FEWEST_MEMBERS) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "a drill needs at least %d members, and %s has %d"
+                            .formatted(
+                                    FEWEST_MEMBERS,
+                                    name,
+                                    cluster.spec().members().size()),
+                    "add members: cluster grow NAME=ADDRESS");
+        }
+    }
+
+    /** If the file has places where the member has never been, it is not known which host has the data that counts. */
+    static Step checkInPlace(NodeLayout member) {
+        return new CheckRequirement(
+                member.member().name(),
+                () -> member.move().isEmpty(),
+                "the cluster file has a new address, port or directory that is not in use yet",
+                "complete that change, or undo it in the cluster file");
+    }
+}

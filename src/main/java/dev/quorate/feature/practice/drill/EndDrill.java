@@ -1,0 +1,127 @@
+package dev.quorate.feature.practice.drill;
+
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.RemovalStages;
+import dev.quorate.change.step.member.StartMember;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.health.MemberHashes;
+import java.util.List;
+import java.util.Optional;
+
+/** Undoes what is left of a disaster, and removes the keys and the record of its drill. Repairs are kept. */
+record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) implements ClusterOperation {
+
+    @Override
+    public String name() {
+        return "drill end";
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext context) {
+        DrillContext drill = new DrillContext(context, record, tools);
+        Step forget = DrillStep.once(
+                "delete record of drill",
+                drill.here().name(),
+                "its snapshot is kept",
+                () -> drill.here().files().delete(cluster.home().drill()));
+        boolean removed = cluster.isNew();
+        return Stage.sequence(
+                List.of(record.drill().disaster().restoreHosts(drill)),
+                removed ? List.of() : undo(drill),
+                List.of(Stage.of(forget)));
+    }
+
+    private List<Stage> undo(DrillContext drill) {
+        Disaster disaster = record.drill().disaster();
+        String prefix = drill.keys().prefix();
+        return Stage.sequence(
+                List.of(Stage.parallel(drill.cluster().current(), DrillRules::checkInPlace)),
+                disaster.undo(drill),
+                List.of(
+                        Stage.parallel(OperationContext.nodes(drill.cluster().current()), EndDrill::start),
+                        drill.awaitHealthy(),
+                        disaster.alarm().map(type -> disarm(drill, type)).orElse(Stage.NONE),
+                        drill.calling("delete keys", prefix, client -> DrillKeys.delete(client, prefix))),
+                new RemovalStages(drill.cluster(), abandoned(drill.cluster()), false).stages());
+    }
+
+    /** Unlike {@link StartMember}, this is not refused in a dry run, in which the data is still moved aside. */
+    private static Step start(Node node) {
+        return new DrillStep(
+                "start member",
+                node.name(),
+                "is stopped",
+                () -> node.state() != ServiceStatus.State.RUNNING,
+                () -> DrillStep.run(new StartMember(node)));
+    }
+
+    private static Stage disarm(DrillContext drill, Alarm.Type type) {
+        return drill.calling("disarm alarm", type + ", if it is raised", client -> {
+            List<Alarm> raised = client.maintenance().alarms().alarms().stream()
+                    .filter(alarm -> alarm.type() == type)
+                    .toList();
+            if (type == Alarm.Type.CORRUPT
+                    && !raised.isEmpty()
+                    && MemberHashes.of(client, RunningCluster.look(client).members(), RunningCluster.LONGEST_LOOK)
+                            .differ()) {
+                throw OperatorException.of(ExitCode.ERROR, "the data of the members still differs");
+            }
+            raised.forEach(client.maintenance()::disarm);
+        });
+    }
+
+    /** The lost hosts that the cluster no longer uses. The repair could not remove etcd there, so a reboot would start it. */
+    private List<NodeLayout> abandoned(OperationContext context) {
+        if (!(record.drill().disaster() instanceof HostLoss)
+                || !context.spec().service().onHosts()) {
+            return List.of();
+        }
+        return new DrillContext(context, record, tools)
+                .originalVictims().stream()
+                        .filter(old ->
+                                context.spec().members().stream().noneMatch(member -> sameHost(member, old.member())))
+                        .toList();
+    }
+
+    private static boolean sameHost(NodeSpec one, NodeSpec other) {
+        return one.address().equals(other.address()) || one.sshHost().equals(other.sshHost());
+    }
+
+    @Override
+    public OperatorException explained(OperatorException failure) {
+        Failure found = failure.failure();
+        if (found.exitCode() == ExitCode.INTERRUPTED || found.exitCode() == ExitCode.INVALID_INPUT) {
+            return failure;
+        }
+        String first =
+                Optional.ofNullable(found.hint()).map(hint -> hint + "; ").orElse("");
+        return new OperatorException(
+                found.withHint(first + "if a repair was begun, complete it first: recover "
+                        + cluster.spec().name()),
+                failure);
+    }
+
+    @Override
+    public boolean asks() {
+        return !DrillRules.isSandbox(cluster);
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption("what is left of the drill " + record.drill().word() + " is undone as shown");
+    }
+}

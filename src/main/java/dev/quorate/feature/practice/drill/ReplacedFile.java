@@ -1,0 +1,111 @@
+package dev.quorate.feature.practice.drill;
+
+import dev.quorate.adapter.remote.HostFiles;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.nodeconfig.RenderedFile;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.ConfigurationSpec;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A file that a member reads when it starts, and that a drill replaces. Next to it are the original and a copy of the
+ * replacement, which shows whether the operator has written the file since.
+ */
+record ReplacedFile(NodeLayout member, Path path) {
+
+    private static final ShellScript REPLACE = ShellScript.file("replace-file", "replace a file");
+
+    private static final ShellScript RESTORE =
+            new ShellScript("restore a file", "mv -f -- \"$2\" \"$(readlink -f -- \"$1\")\"");
+
+    /** The file with the options of {@code member}. */
+    static ReplacedFile configuration(NodeLayout member) {
+        return new ReplacedFile(member, optionsFile(member).path());
+    }
+
+    private static RenderedFile optionsFile(NodeLayout member) {
+        return switch (member.spec().configuration().form()) {
+            case YAML, ENVIRONMENT -> member.node().configurationFile();
+            case FLAGS, VARIABLES -> member.unit().rendered();
+        };
+    }
+
+    /** Replaces the {@link #configuration} of {@code member} by one with {@code changed} options. */
+    static void configure(NodeLayout member, Map<Setting, String> changed) throws InterruptedException {
+        ConfigurationSpec old = member.spec().configuration();
+        Map<Setting, String> options = new LinkedHashMap<>(old.options());
+        options.putAll(changed);
+        ConfigurationSpec.Form form =
+                old.form() == ConfigurationSpec.Form.VARIABLES ? ConfigurationSpec.Form.FLAGS : old.form();
+        ClusterSpec spec = member.spec()
+                .withConfiguration(new ConfigurationSpec(
+                        form,
+                        old.file(),
+                        old.dataDirectory(),
+                        old.ports(),
+                        old.listening(),
+                        old.advertising(),
+                        old.tls(),
+                        options));
+        NodeLayout layout = new NodeLayout(
+                spec, member.member(), member.host(), member.state(), true, Optional.empty(), Optional.empty());
+        configuration(member).replace(optionsFile(layout).content());
+    }
+
+    private Path original() {
+        return path.resolveSibling(path.getFileName() + ".before-drill");
+    }
+
+    private Path replacement() {
+        return path.resolveSibling(path.getFileName() + ".drill");
+    }
+
+    void replace(String content) throws InterruptedException {
+        change(REPLACE.changes(path, original(), replacement()).withInput(content.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private void change(ShellCommand command) throws InterruptedException {
+        member.host().run(command).orThrow();
+        if (member.spec().service().onHosts()
+                && path.equals(member.spec().service().file())) {
+            member.host()
+                    .run(ShellCommand.changes("systemctl", "daemon-reload"))
+                    .orThrow();
+        }
+    }
+
+    private boolean equalsFile(Path other) throws InterruptedException {
+        HostFiles files = member.host().files();
+        List<Path> both = List.of(path, other);
+        return files.stats(both).size() == both.size() && files.sha256(path).equals(files.sha256(other));
+    }
+
+    /** Stops the member if it still has the replacement. If the operator wrote something else, the original is kept. */
+    Step restore(DrillContext drill) {
+        return new DrillStep(
+                "restore file",
+                member.member().name(),
+                "restart etcd with the old " + path.getFileName() + ", unless it was changed since",
+                () -> member.host().files().stat(replacement()).isPresent(),
+                () -> {
+                    if (equalsFile(replacement()) && !equalsFile(original())) {
+                        drill.requireQuorumWithout(member.node());
+                        DrillContext.crash(member.node());
+                        change(RESTORE.changes(path, original()));
+                    }
+                    if (equalsFile(original())) {
+                        member.host().files().delete(original());
+                    }
+                    member.host().files().delete(replacement());
+                });
+    }
+}

@@ -1,0 +1,98 @@
+package dev.quorate.feature.practice.drill;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.SaveSnapshot;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Saves a snapshot, writes the keys of a drill and causes its disaster. */
+record StartDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) implements ClusterOperation {
+
+    @Override
+    public String name() {
+        return "drill start";
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext context) {
+        DrillContext drill = new DrillContext(context, record, tools);
+        Disaster disaster = record.drill().disaster();
+        return Stage.sequence(
+                List.of(
+                        Stage.parallel(context.current(), DrillRules::checkInPlace),
+                        disaster.check(drill),
+                        // First: a drill that may not write could never be ended.
+                        write(drill, "write keys", DrillKeys.Group.BEFORE_SNAPSHOT),
+                        keep(drill, "record drill", "for drill end", () -> record),
+                        Stage.of(new SaveSnapshot(
+                                drill.here(),
+                                drill.snapshot(),
+                                context.etcd(),
+                                tools.snapshots(),
+                                _ -> Optional.empty())),
+                        write(drill, "write more keys", DrillKeys.Group.AFTER_SNAPSHOT)),
+                disaster.cause(drill),
+                List.of(keep(
+                        drill,
+                        "record time",
+                        "for drill check",
+                        () -> record.withDisaster(context.tools().clock().instant()))));
+    }
+
+    private Stage keep(DrillContext drill, String title, String purpose, Supplier<DrillRecord> content) {
+        return Stage.of(DrillStep.once(
+                title, drill.here().name(), purpose, () -> content.get().write(cluster.home())));
+    }
+
+    private static Stage write(DrillContext drill, String title, DrillKeys.Group group) {
+        return drill.calling(
+                title,
+                DrillKeys.PER_GROUP + " below " + drill.keys().prefix(group),
+                client -> drill.keys().write(client, group));
+    }
+
+    @Override
+    public boolean asks() {
+        return !DrillRules.isSandbox(cluster);
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        String name = cluster.spec().name();
+        List<String> lines = new ArrayList<>();
+        lines.add("this breaks %s on purpose: %s".formatted(name, record.drill().text()));
+        lines.add("its clients may fail until you repair it or run drill end");
+        if (record.drill().leavesOnlySnapshot()) {
+            lines.add("the repair loses what they write after the snapshot");
+        }
+        if (record.drill().disaster() instanceof HostLoss loss) {
+            loss.hint(cluster.spec(), record).ifPresent(lines::add);
+        }
+        return new Risk.Loss(String.join("; ", lines), name);
+    }
+
+    /** Another console may have started a drill before this one got the lock. */
+    @Override
+    public void begin(KnownCluster known) {
+        DrillRules.requireNoDrill(known);
+    }
+
+    @Override
+    public OperatorException explained(OperatorException failure) {
+        return DrillRecord.find(cluster.home()).isEmpty()
+                ? failure
+                : new OperatorException(
+                        failure.failure()
+                                .withHint("undo what was done: drill end "
+                                        + cluster.spec().name()),
+                        failure);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.quorate.feature.practice.sandbox;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Deletes the files of the sandbox except its snapshots. The records and the cluster file are deleted first. If this is
+ * interrupted, the next sandbox finds members of another cluster and moves them aside; otherwise it would find a cluster
+ * without its data.
+ */
+record DeleteSandbox(Host host, ClusterHome home) implements Step {
+
+    @Override
+    public String title() {
+        return "delete sandbox";
+    }
+
+    @Override
+    public String target() {
+        return Sandbox.NAME;
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        List<String> present = new ArrayList<>();
+        for (Path path : inOrder()) {
+            if (host.files().stat(path).isPresent()) {
+                present.add("delete " + path);
+            }
+        }
+        return present.isEmpty() ? StepState.done("nothing is there") : StepState.needed("it is there", present);
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        for (Path path : inOrder()) {
+            host.files().delete(path);
+        }
+    }
+
+    private List<Path> inOrder() {
+        return List.of(home.joined(), home.file(), home.members(), home.pki());
+    }
+}

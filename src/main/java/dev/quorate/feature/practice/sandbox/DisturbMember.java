@@ -1,0 +1,64 @@
+package dev.quorate.feature.practice.sandbox;
+
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.adapter.remote.Services;
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+
+/** Simulates the failure of a member, for practice. */
+record DisturbMember(Node node, Disturbance disturbance) implements Step {
+
+    /** What happens to the member. */
+    enum Disturbance {
+        /** The process is killed, as in a crash. */
+        KILL,
+        /** The process keeps its connections, but does not respond. */
+        PAUSE,
+        /** The process continues after a pause. */
+        RESUME
+    }
+
+    @Override
+    public String title() {
+        return switch (disturbance) {
+            case KILL -> "kill member";
+            case PAUSE -> "pause member";
+            case RESUME -> "resume member";
+        };
+    }
+
+    @Override
+    public String target() {
+        return node.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        ServiceStatus status = node.status();
+        return switch (disturbance) {
+            case KILL -> status.alive() ? StepState.needed("is alive") : StepState.done("not running");
+            case PAUSE -> of(status.state(), State.PAUSED);
+            case RESUME -> of(status.state(), State.RUNNING);
+        };
+    }
+
+    private StepState of(State present, State wanted) {
+        return switch (present) {
+            case RUNNING, PAUSED ->
+                present == wanted ? StepState.done() : StepState.needed("is " + MemberStatus.word(present));
+            case STOPPED, DEAD -> StepState.blocked("it does not run", "sandbox start " + node.name());
+        };
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        Services services = node.host().services();
+        switch (disturbance) {
+            case KILL -> services.kill(node.service());
+            case PAUSE -> services.pause(node.service());
+            case RESUME -> services.resume(node.service());
+        }
+    }
+}

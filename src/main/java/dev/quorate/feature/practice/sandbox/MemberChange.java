@@ -1,0 +1,47 @@
+package dev.quorate.feature.practice.sandbox;
+
+import dev.quorate.change.node.Node;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Starts, stops or disturbs members of the sandbox. This needs no confirmation, because the sandbox is for practice.
+ *
+ * @param name the command
+ * @param members to change, all at the same time
+ */
+record MemberChange(String name, List<NodeSpec> members, Function<Node, Step> change) implements ClusterOperation {
+
+    MemberChange {
+        members = List.copyOf(members);
+    }
+
+    @Override
+    public List<NodeSpec> hosts(ClusterSpec cluster) {
+        return members;
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        return List.of(Stage.parallel(OperationContext.nodes(cluster.reached()), change));
+    }
+
+    @Override
+    public boolean asks() {
+        return false;
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return ClusterUp.asShown(preview);
+    }
+}

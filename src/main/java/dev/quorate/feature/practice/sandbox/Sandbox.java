@@ -1,0 +1,156 @@
+package dev.quorate.feature.practice.sandbox;
+
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.change.hosts.ClusterHosts.Hosts;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberSettings.State;
+import dev.quorate.model.spec.MemberUrls;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.ClusterFiles;
+import dev.quorate.model.spec.file.SpecWriter;
+import dev.quorate.session.QuorateHome;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The practice cluster. It is a cluster like any other, so every command for clusters works on it. This class creates its
+ * cluster file in the home directory.
+ */
+public final class Sandbox {
+
+    /** Its name as a cluster and as a context. */
+    public static final String NAME = ClusterFiles.PRACTICE;
+
+    private static final String HEADING = """
+        The practice cluster: etcd processes on this machine, made by 'sandbox up'.
+        Change it as any cluster: edit this file, then 'cluster plan sandbox' and 'cluster up sandbox'.
+        """;
+
+    private final QuorateHome home;
+    private final ClusterHosts hosts;
+    private final NewSandbox design;
+
+    /** @param design designs a new sandbox */
+    public Sandbox(QuorateHome home, ClusterHosts hosts, NewSandbox design) {
+        this.home = home;
+        this.hosts = hosts;
+        this.design = design;
+    }
+
+    ClusterHome home() {
+        return new ClusterHome(home.cluster(NAME));
+    }
+
+    /**
+     * The sandbox, as described by its cluster file; empty if there is none. One of an earlier version is returned as it
+     * will be after the conversion.
+     */
+    Optional<KnownCluster> find() {
+        Path file = home().file();
+        if (!Files.exists(file)) {
+            return EarlierSandbox.in(home().directory()).map(earlier -> known(earlier.spec(design)));
+        }
+        KnownCluster known = KnownCluster.of(ClusterFile.read(file), home);
+        if (known.spec().service().onHosts()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the cluster named sandbox runs on hosts, it is not a practice cluster",
+                    "use the commands for clusters: cluster up sandbox");
+        }
+        return Optional.of(known);
+    }
+
+    /** @throws OperatorException if there is no sandbox */
+    KnownCluster required() {
+        return find().orElseThrow(() ->
+                OperatorException.of(ExitCode.INVALID_INPUT, "there is no sandbox", "create one: sandbox up"));
+    }
+
+    /** The cluster that {@code spec} describes. Its cluster file need not exist yet. */
+    private KnownCluster known(ClusterSpec spec) {
+        String text = SpecWriter.write(spec, HEADING);
+        return KnownCluster.of(ClusterDocument.parse(home().file(), text), home);
+    }
+
+    /**
+     * The existing sandbox, which must match {@code request}, or a new one that is designed but not created yet.
+     *
+     * @param mayFetch whether etcd may be downloaded to find out its version
+     */
+    KnownCluster wanted(SandboxRequest request, boolean mayFetch) throws InterruptedException {
+        Optional<KnownCluster> present = find();
+        if (present.isEmpty()) {
+            return known(design.spec(request, mayFetch));
+        }
+        ClusterSpec spec = present.get().spec();
+        request.requireMatch(spec, home().file());
+        return present.get().isNew() && !hasBegun(spec) ? known(design.withFreePorts(spec)) : present.get();
+    }
+
+    /** Whether any member has ever run. After that its address is part of its identity, and the ports must not change. */
+    private boolean hasBegun(ClusterSpec spec) throws InterruptedException {
+        return status(spec).stream().anyMatch(member -> member.service().alive() || member.dataSize() > 0);
+    }
+
+    /**
+     * Writes the cluster file of {@code cluster} if it is missing or different. Returns a message if it replaces the file of
+     * an earlier version.
+     */
+    Optional<String> keep(KnownCluster cluster) {
+        Path file = home().file();
+        Optional<EarlierSandbox> earlier =
+                Files.exists(file) ? Optional.empty() : EarlierSandbox.in(home().directory());
+        if (!Files.exists(file)
+                || !ClusterFile.read(file).text().equals(cluster.document().text())) {
+            ClusterFile.write(file, cluster.document().text(), true);
+        }
+        earlier.ifPresent(each -> each.takeOver(home(), cluster.spec()));
+        return earlier.map(_ -> "the sandbox now has a cluster file like any other cluster: " + file);
+    }
+
+    /** Describes how many members run, and whether that is a quorum. */
+    String votes(ClusterSpec spec) throws InterruptedException {
+        List<MemberStatus> members = status(spec);
+        int running = (int) members.stream()
+                .filter(member -> member.service().state() == ServiceStatus.State.RUNNING)
+                .count();
+        Quorum votes = new Quorum(members.size(), running);
+        String verdict = votes.present() ? "there is a quorum" : "no quorum, " + votes.needed() + " are needed";
+        return "%d of %d members run: %s".formatted(running, members.size(), verdict);
+    }
+
+    /** The status of each member, without asking etcd. */
+    List<MemberStatus> status(ClusterSpec spec) throws InterruptedException {
+        List<MemberStatus> members = new ArrayList<>();
+        try (Hosts open = hosts.open(spec)) {
+            for (NodeSpec member : spec.members()) {
+                members.add(status(new NodeLayout(spec, member, open.of(member), State.NEW, false)));
+            }
+        }
+        return members;
+    }
+
+    private static MemberStatus status(NodeLayout layout) throws InterruptedException {
+        Node node = layout.node();
+        MemberUrls urls = new MemberUrls(layout.spec());
+        return new MemberStatus(
+                node.name(),
+                node.status(),
+                urls.advertiseClients(layout.member()),
+                urls.advertisePeers(layout.member()),
+                TreeSize.of(node.host().files(), node.dataDirectory()));
+    }
+}

@@ -1,0 +1,133 @@
+package dev.quorate.feature.practice.sandbox;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.EtcdVersionFlag;
+import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.step.member.StartMember;
+import dev.quorate.change.step.member.StopMember;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.feature.practice.sandbox.DisturbMember.Disturbance;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.ChangeTarget;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.finding.Checks;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.ClusterContexts;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The commands {@code sandbox …} for the practice cluster. All commands for clusters work on it too. */
+public final class SandboxCommands implements CommandGroup {
+
+    private static final Argument<String> MEMBER = Argument.required(
+            "member", ValueTypes.TEXT.named("name").completing(CompletionKind.MEMBER), "name of the member");
+    private static final Flag<Optional<Integer>> MEMBERS =
+            Flag.optional("members", ValueTypes.INT32, "how many members a new sandbox has (default 3)");
+    private static final Flag<Optional<EtcdVersion>> ETCD_VERSION =
+            EtcdVersionFlag.of("the etcd a new sandbox runs (default: the newest on this machine)");
+    private static final Flag<Boolean> PURGE = Flag.bool("purge", "deletes the data, certificates and settings too");
+
+    private final Supplier<Sandbox> sandbox;
+    private final Supplier<OperationRunner> operations;
+    private final Supplier<ClusterContexts> contexts;
+
+    public SandboxCommands(
+            Supplier<Sandbox> sandbox, Supplier<OperationRunner> operations, Supplier<ClusterContexts> contexts) {
+        this.sandbox = sandbox;
+        this.operations = operations;
+        this.contexts = contexts;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                command("up", "Creates the practice cluster, or repairs it", Effect.WRITES)
+                        .example("sandbox up --members 3")
+                        .flags(MEMBERS, ETCD_VERSION)
+                        .runs(this::up),
+                command("down", "Stops the practice cluster", Effect.DESTROYS)
+                        .example("sandbox down --purge")
+                        .flags(PURGE)
+                        .flags(PlanHash.APPROVE)
+                        .runs(this::down),
+                command("status", "Shows the members' processes", Effect.READS)
+                        .example("sandbox status")
+                        .runs(this::status),
+                member("start", "Starts a member", Effect.WRITES, StartMember::new),
+                member("stop", "Stops a member cleanly (SIGTERM)", Effect.DISRUPTS, StopMember::new),
+                disturbance("kill", "Kills a member (SIGKILL), like a crash", Disturbance.KILL),
+                disturbance("pause", "Pauses a member (SIGSTOP): it runs but does not respond", Disturbance.PAUSE),
+                disturbance("resume", "Resumes a paused member", Disturbance.RESUME));
+    }
+
+    private static CommandSpec.Builder command(String word, String summary, Effect effect) {
+        return CommandSpec.named("sandbox " + word, summary)
+                .group("Practice")
+                .longRunning()
+                .effect(effect)
+                .changes(line -> new ChangeTarget.Named(Sandbox.NAME));
+    }
+
+    private CommandSpec disturbance(String word, String summary, Disturbance disturbance) {
+        return member(word, summary, Effect.DISRUPTS, node -> new DisturbMember(node, disturbance));
+    }
+
+    private CommandSpec member(String word, String summary, Effect effect, Function<Node, Step> change) {
+        return command(word, summary, effect)
+                .example("sandbox " + word + " etcd2")
+                .arguments(MEMBER)
+                .runs(line -> {
+                    KnownCluster cluster = sandbox.get().required();
+                    NodeSpec member = cluster.member(line.get(MEMBER));
+                    run(line, cluster, new MemberChange("sandbox " + word, List.of(member), change));
+                    line.note(sandbox.get().votes(cluster.spec()));
+                });
+    }
+
+    private void up(Invocation line) throws Exception {
+        SandboxRequest request = new SandboxRequest(line.get(MEMBERS), line.get(ETCD_VERSION));
+        Checks.of(new MemberCountCheck()).pass(request, line::note);
+        run(line, sandbox.get().wanted(request, !line.dryRun()), new SandboxUp(this::arrive));
+    }
+
+    private void arrive(Invocation line, KnownCluster cluster) throws InterruptedException {
+        contexts.get()
+                .use(Sandbox.NAME, operations.get().connection(cluster))
+                .ifPresent(before ->
+                        line.note("switched from " + before + " to " + Sandbox.NAME + "; to go back: use " + before));
+        status(line);
+    }
+
+    private void down(Invocation line) throws Exception {
+        KnownCluster cluster = sandbox.get().required();
+        if (!line.get(PURGE)) {
+            run(line, cluster, new MemberChange("sandbox down", cluster.spec().members(), StopMember::new));
+            return;
+        }
+        run(line, cluster, new PurgeSandbox(() -> contexts.get().forget(Sandbox.NAME)));
+    }
+
+    private void run(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
+        if (!line.dryRun()) {
+            sandbox.get().keep(cluster).ifPresent(line::note);
+        }
+        operations.get().run(line, cluster, operation);
+    }
+
+    private void status(Invocation line) throws InterruptedException {
+        line.print(new SandboxStatusView(
+                sandbox.get().status(sandbox.get().required().spec())));
+    }
+}

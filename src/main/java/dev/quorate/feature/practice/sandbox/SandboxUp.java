@@ -1,0 +1,66 @@
+package dev.quorate.feature.practice.sandbox;
+
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * {@code cluster up} for the sandbox. It needs no permission for disruptive changes, because nobody depends on the sandbox.
+ */
+record SandboxUp(ClusterUp up) implements ClusterOperation {
+
+    private static final PlanOptions ANYTHING = new PlanOptions(true, true, PkiStore.NO_PASSPHRASE);
+
+    /** @param ending runs when the cluster is up */
+    SandboxUp(ClusterUp.Ending ending) {
+        this(new ClusterUp(ANYTHING, ending));
+    }
+
+    @Override
+    public String name() {
+        return "sandbox up";
+    }
+
+    @Override
+    public boolean asks() {
+        return false;
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        return up.plan(cluster);
+    }
+
+    @Override
+    public Optional<Step> check(NodeLayout member, Set<String> unreachable) {
+        return up.check(member, unreachable);
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return up.risk(preview);
+    }
+
+    @Override
+    public boolean needs(NodeSpec member, KnownCluster cluster) {
+        return up.needs(member, cluster);
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) throws Exception {
+        up.done(line, cluster, report);
+    }
+}

@@ -1,0 +1,179 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.Session;
+import dev.quorate.session.Sessions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the cluster that a line is about, and connects to it. */
+final class AssessedClusters {
+
+    /** The endpoint of a session that has no other. */
+    private static final List<Endpoint> NONE = List.of(new Endpoint("127.0.0.1:2379"));
+
+    private final ClusterChoice choice;
+    private final Sessions sessions;
+    private final SharedServices shared;
+
+    /** What is done with the cluster while there is a connection. */
+    @FunctionalInterface
+    interface Work<T> {
+        T on(AssessedCluster cluster) throws InterruptedException;
+    }
+
+    AssessedClusters(SharedServices shared) {
+        this.shared = shared;
+        this.sessions = shared.sessions();
+        this.choice = new ClusterChoice(shared.home(), sessions);
+    }
+
+    <T> T with(Invocation line, Work<T> work) throws InterruptedException {
+        return line.get(UnknownCluster.HOSTS).isEmpty() ? connected(line, work) : work.on(onHosts(line));
+    }
+
+    private AssessedCluster onHosts(Invocation line) throws InterruptedException {
+        if (line.get(ClusterChoice.NAME).isPresent()
+                || line.get(ClusterChoice.FILE).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--hosts is for a cluster without a cluster file",
+                    "give either the cluster or --hosts");
+        }
+        UnknownCluster unknown = unknown(line);
+        KnownCluster found = unknown.find(line, shared.clusterHosts(), shared.home());
+        return new AssessedCluster(
+                unknown.name(),
+                "",
+                Optional.of(found),
+                Optional.empty(),
+                Optional.empty(),
+                sessions.current().etcd(),
+                Optional.of(unknown.asFound(found.spec(), choice.connectionTo(unknown.name()))));
+    }
+
+    /** It gets the name of its context, or else one that nothing has yet. */
+    private UnknownCluster unknown(Invocation line) {
+        Session session = sessions.current();
+        String name = session.cluster()
+                .filter(context -> !choice.files().has(context)
+                        && line.get(UnknownCluster.HOSTS).isEmpty())
+                .orElseGet(this::freeName);
+        return UnknownCluster.of(
+                line,
+                name,
+                line.get(UnknownCluster.HOSTS).isEmpty() ? session.etcd() : choice.connectionTo(name),
+                session.etcd().endpoints().equals(sessions.standing().etcd().endpoints()));
+    }
+
+    private String freeName() {
+        return Stream.iterate(1, number -> number + 1)
+                .map(number -> number == 1 ? "etcd" : "etcd-" + number)
+                .filter(name -> !Files.exists(shared.home().cluster(name))
+                        && shared.contexts().find(name).isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * Makes a new connection: that of the session may be older than the problem. Without one, as when the password is refused or
+     * the certificates are not on this machine, the hosts still say much.
+     */
+    private <T> T connected(Invocation line, Work<T> work) throws InterruptedException {
+        Optional<KnownCluster> known = known(line);
+        Optional<UnknownCluster> unknown = known.isPresent() ? Optional.empty() : Optional.of(unknown(line));
+        Optional<KnownCluster> other = known.filter(cluster -> !isInUse(cluster));
+        String name = other.map(cluster -> cluster.spec().name())
+                .orElseGet(() -> known.isEmpty() && hasOtherEndpoints()
+                        ? sessions.current().etcd().endpoints().getFirst().authority()
+                        : sessions.current().shownName());
+        String scope = known.map(this::scope).orElse("");
+        EtcdSettings settings;
+        EtcdClient client;
+        try {
+            settings = other.map(cluster -> shared.operations()
+                            .connection(cluster)
+                            .withTimeouts(sessions.current().etcd().timeouts()))
+                    .orElseGet(shared.connections()::settings);
+            client = shared.clients().connect(settings);
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED || e.failure().exitCode() == ExitCode.BAD_ARGUMENTS) {
+                throw e;
+            }
+            return work.on(new AssessedCluster(
+                    name,
+                    scope,
+                    known,
+                    Optional.empty(),
+                    Optional.of(e.failure()),
+                    sessions.current().etcd(),
+                    unknown));
+        }
+        try (client) {
+            return work.on(
+                    new AssessedCluster(name, scope, known, Optional.of(client), Optional.empty(), settings, unknown));
+        }
+    }
+
+    /** Empty if the line means endpoints, not a cluster with a file. */
+    private Optional<KnownCluster> known(Invocation line) {
+        boolean named = line.get(ClusterChoice.NAME).isPresent()
+                || line.get(ClusterChoice.FILE).isPresent();
+        if (!named
+                && (isWithoutFile(sessions.current())
+                        || hasOtherEndpoints()
+                        || choice.fileInUse().isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(choice.cluster(line));
+    }
+
+    /** Whether the session is connected to a cluster without a file. The only file there is then belongs to another cluster. */
+    private boolean isWithoutFile(Session session) {
+        return session.cluster()
+                .map(name -> !choice.files().has(name))
+                .orElseGet(() -> !session.etcd().endpoints().equals(NONE));
+    }
+
+    /** Whether {@code --endpoints} leads away from the cluster in use, whose hosts must then not be judged by the answers. */
+    private boolean hasOtherEndpoints() {
+        return sessions.current().cluster().equals(sessions.standing().cluster())
+                && Collections.disjoint(addresses(sessions.current()), addresses(sessions.standing()));
+    }
+
+    private static List<String> addresses(Session session) {
+        return session.etcd().endpoints().stream().map(Endpoint::authority).toList();
+    }
+
+    private boolean isInUse(KnownCluster cluster) {
+        return sessions.current()
+                .cluster()
+                .filter(cluster.spec().name()::equals)
+                .isPresent();
+    }
+
+    /** See {@link ClusterEvidence#scope}. */
+    private String scope(KnownCluster cluster) {
+        Path file = cluster.document().file();
+        if (!file.toAbsolutePath().equals(cluster.home().file().toAbsolutePath())) {
+            return " --file " + Quoting.of(file.toString());
+        }
+        // With --context, the cluster is in use for this line only.
+        boolean standing =
+                sessions.standing().cluster().equals(Optional.of(cluster.spec().name()));
+        return standing ? "" : " " + cluster.spec().name();
+    }
+}

@@ -1,0 +1,154 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/** The members of a cluster in a table, and below it what is wrong and what to do. */
+record AssessmentView(Assessment assessment) implements View {
+
+    private static final List<String> COLUMNS =
+            List.of("member", "condition", "process", "revision", "log term", "log index", "free disk", "version");
+
+    private static final List<String> EXPENDABLE = List.of("version", "free disk", "log index", "log term", "process");
+
+    private ClusterEvidence evidence() {
+        return assessment.evidence();
+    }
+
+    @Override
+    public Tree tree() {
+        return Tree.fields()
+                .put("cluster", evidence().cluster())
+                .put("condition", assessment.condition().word())
+                .put(
+                        "reasons",
+                        Tree.array(assessment.reasons().stream().map(Tree::of).toList()))
+                .put(
+                        "advice",
+                        Tree.array(assessment.advice().stream()
+                                .map(each -> Tree.fields()
+                                        .put("command", each.command())
+                                        .put("effect", each.effect())
+                                        .build())
+                                .toList()))
+                .put(
+                        "members",
+                        Tree.array(
+                                evidence().members().stream().map(this::member).toList()))
+                .build();
+    }
+
+    private Tree member(MemberEvidence member) {
+        Tree.Builder fields = Tree.fields()
+                .put("name", member.name())
+                .put("condition", evidence().conditionOf(member).word());
+        member.host().ifPresent(host -> fields.put("process", process(host)).put("free_disk", host.free()));
+        member.data()
+                .ifPresent(data -> fields.put("member_id", Long.toHexString(data.memberId()))
+                        .put("cluster_id", Long.toHexString(data.clusterId()))
+                        .put("revision", data.revision())
+                        .put("highest_revision", data.highestRevision())
+                        .put("log_term", data.lastTerm())
+                        .put("log_index", data.lastIndex())
+                        .put("consistent_index", data.consistentIndex()));
+        member.findings()
+                .ifPresent(found ->
+                        fields.put("snapshot_index", found.installation().snapshotIndex()));
+        member.version().ifPresent(version -> fields.put("version", version));
+        return fields.build();
+    }
+
+    private static String process(HostEvidence host) {
+        return host.service().name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Without the columns that say nothing. */
+    @Override
+    public Table table() {
+        List<List<String>> rows = evidence().members().stream().map(this::row).toList();
+        List<Integer> used = IntStream.range(0, COLUMNS.size())
+                .filter(column -> rows.stream().anyMatch(row -> !row.get(column).isEmpty()))
+                .boxed()
+                .toList();
+        return Table.leftAligned(
+                        used.stream().map(COLUMNS::get).toList(),
+                        rows.stream()
+                                .map(row -> used.stream().map(row::get).toList())
+                                .toList())
+                .withCaption(String.join("\n", text()))
+                .withExpendable(EXPENDABLE.stream()
+                        .filter(name -> used.contains(COLUMNS.indexOf(name)))
+                        .toList());
+    }
+
+    private List<String> row(MemberEvidence member) {
+        return List.of(
+                member.name(),
+                evidence().conditionOf(member).text(),
+                member.host().map(AssessmentView::process).orElse(""),
+                revision(member),
+                member.data().map(data -> Long.toString(data.lastTerm())).orElse(""),
+                member.data().map(data -> Long.toString(data.lastIndex())).orElse(""),
+                member.host()
+                        .filter(HostEvidence::knowsFree)
+                        .map(host -> ByteSize.text(host.free()))
+                        .orElse(""),
+                member.version().orElse(""));
+    }
+
+    private static String revision(MemberEvidence member) {
+        return member.state()
+                .flatMap(state -> state.status())
+                .map(status -> status.header().revision())
+                .map(revision -> Long.toString(revision))
+                .or(() -> member.data().map(AssessmentView::revision))
+                .orElse("");
+    }
+
+    /** A range if the log has entries that the database does not have yet, because not every entry is a write. */
+    private static String revision(DataDirectory data) {
+        return data.highestRevision() == data.revision()
+                ? Long.toString(data.revision())
+                : data.revision() + "–" + data.highestRevision();
+    }
+
+    private List<String> text() {
+        List<String> lines = new ArrayList<>();
+        lines.add(evidence().cluster() + ": " + assessment.condition().text());
+        assessment.reasons().forEach(reason -> lines.add("  " + reason));
+        for (int i = 0; i < assessment.advice().size(); i++) {
+            Advice advice = assessment.advice().get(i);
+            lines.add((i == 0 ? "do: " : "or: ") + (advice.command().isEmpty() ? advice.effect() : advice.command()));
+            if (!advice.command().isEmpty()) {
+                lines.add("    " + advice.effect());
+            }
+        }
+        assessment.condition().runbook().ifPresent(book -> lines.add("more: runbook " + book.name()));
+        return lines;
+    }
+
+    @Override
+    public boolean tabular() {
+        return true;
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        table().writeLines(out);
+        text().forEach(out::line);
+    }
+
+    @Override
+    public void fields(LineSink out) {
+        table().writeFields(out);
+        text().forEach(out::line);
+    }
+}

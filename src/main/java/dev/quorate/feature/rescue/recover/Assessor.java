@@ -1,0 +1,202 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.feature.rescue.recover.EndpointEvidence.Identity;
+import dev.quorate.session.health.ClusterState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Judges the evidence. What keeps the other members from working together comes first: two clusters, a refused user, expired
+ * certificates. After that the quorum decides.
+ */
+final class Assessor {
+
+    /** Of a split cluster, the side that clients can write to is kept, then the one with more members, then with more writes. */
+    private static final Comparator<List<Identity>> KEPT_FIRST = Comparator.<List<Identity>, Boolean>comparing(
+                    Assessor::hasQuorum)
+            .thenComparingInt(side -> names(side).size())
+            .thenComparingLong(Assessor::revision)
+            .reversed();
+
+    private final ClusterEvidence evidence;
+    private final MemberAdvice members;
+
+    private Assessor(ClusterEvidence evidence) {
+        this.evidence = evidence;
+        this.members = new MemberAdvice(evidence);
+    }
+
+    static Assessment of(ClusterEvidence evidence) {
+        Assessment found = new Assessor(evidence).assess();
+        return evidence.unknown()
+                .filter(_ -> evidence.hosts())
+                .map(unknown -> afterAdoption(found, unknown))
+                .or(() -> evidence.recovery().map(recovery -> new RecoveryAdvice(found, recovery).assess()))
+                .orElse(found);
+    }
+
+    /** No command can reach a cluster that is known only by SSH. */
+    private static Assessment afterAdoption(Assessment found, UnknownCluster unknown) {
+        List<Advice> advice = found.advice().stream()
+                .map(each -> each.command().isEmpty() ? each : unknown.adoptFor(each))
+                .toList();
+        return new Assessment(found.evidence(), found.condition(), found.reasons(), advice);
+    }
+
+    private Assessment assess() {
+        return split().or(this::lockedOut)
+                .or(this::expired)
+                .or(this::rejected)
+                .or(this::serving)
+                .orElseGet(() -> new LostQuorum(evidence, members).assess());
+    }
+
+    private Optional<Assessment> split() {
+        List<List<Identity>> sides = sides();
+        if (sides.size() < 2) {
+            return Optional.empty();
+        }
+        List<String> reasons = sides.stream()
+                .map(side -> "cluster %x: %s, revision %d"
+                        .formatted(side.getFirst().clusterId(), String.join(", ", names(side)), revision(side)))
+                .toList();
+        List<Advice> advice = sides.stream()
+                .skip(1)
+                .flatMap(side -> names(side).stream())
+                .map(members::rebuild)
+                .toList();
+        return Optional.of(new Assessment(evidence, ClusterCondition.SPLIT, reasons, withFullest(sides, advice)));
+    }
+
+    /** The side that is usually kept may have started empty. Then the other side's data comes first. */
+    private List<Advice> withFullest(List<List<Identity>> sides, List<Advice> usual) {
+        Identity fullest = sides.stream()
+                .flatMap(List::stream)
+                .max(Comparator.comparingLong(Identity::revision))
+                .orElseThrow();
+        long kept = revision(sides.getFirst());
+        if (!OlderData.isFarLess(kept, fullest.revision())) {
+            return usual;
+        }
+        List<Advice> advice = new ArrayList<>(usual);
+        boolean fallen = evidence.highest()
+                .filter(earlier -> OlderData.isFarLess(kept, earlier.revision()))
+                .isPresent();
+        advice.add(fallen ? 0 : usual.size(), new RebuildAdvice(evidence).continueFrom(fullest.member()));
+        return advice;
+    }
+
+    /** The members that answer, by cluster. Those without a leader fit several, so they are assigned last. */
+    private List<List<Identity>> sides() {
+        List<List<Identity>> sides = new ArrayList<>();
+        List<Identity> all = evidence.endpoints().stream()
+                .flatMap(endpoint -> endpoint.cluster().stream())
+                .sorted(Comparator.comparing(member -> member.leader() == 0))
+                .toList();
+        for (Identity member : all) {
+            sides.stream()
+                    .filter(side -> side.getFirst().isWith(member))
+                    .findFirst()
+                    .ifPresentOrElse(side -> side.add(member), () -> sides.add(new ArrayList<>(List.of(member))));
+        }
+        return sides.stream().sorted(KEPT_FIRST).toList();
+    }
+
+    private static boolean hasQuorum(List<Identity> side) {
+        return names(side).size() > side.getFirst().members().size() / 2;
+    }
+
+    private static long revision(List<Identity> side) {
+        return side.stream().mapToLong(Identity::revision).max().orElse(0);
+    }
+
+    /** Each member once, although several endpoints can lead to it. */
+    private static List<String> names(List<Identity> side) {
+        return side.stream().map(Identity::member).distinct().sorted().toList();
+    }
+
+    private Optional<Assessment> lockedOut() {
+        Advice reset = members.onHosts(
+                "recover auth" + evidence.scope(),
+                "only if the password of root is lost: sets a new one; " + Advice.NOTHING_LOST);
+        Advice login = new Advice("recover --user root" + evidence.context(), "asks for the password");
+        return evidence.refusal()
+                .or(evidence.serving()::refusal)
+                .filter(_ -> !evidence.tooFewRun()) // then no login works, and no password can be set
+                .map(refusal -> new Assessment(
+                        evidence, ClusterCondition.LOCKED_OUT, List.of(refusal.what()), List.of(login, reset)));
+    }
+
+    private Optional<Assessment> expired() {
+        return certificates(
+                ClusterCondition.CERTIFICATES_EXPIRED,
+                evidence.allExpired().stream().map(ExpiredCertificate::text).toList());
+    }
+
+    private Optional<Assessment> rejected() {
+        return certificates(
+                ClusterCondition.CERTIFICATES_REJECTED,
+                evidence.members().stream()
+                        .flatMap(member -> member.findings().stream())
+                        .flatMap(found -> found.certificates().rejected().stream())
+                        .toList());
+    }
+
+    private Optional<Assessment> certificates(ClusterCondition condition, List<String> reasons) {
+        Advice advice = members.onHosts(
+                "recover certificates" + evidence.scope(),
+                "puts valid certificates and their CA on all hosts; " + Advice.NOTHING_LOST);
+        return reasons.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Assessment(evidence, condition, reasons, List.of(advice)));
+    }
+
+    private Optional<Assessment> serving() {
+        return evidence.state()
+                .filter(ClusterState::quorum)
+                .map(state -> new ServingCluster(evidence, state, members).assess());
+    }
+
+    /** What the hosts say that the condition of the members does not: full disks, wrong clocks, last words. */
+    static List<String> reasons(ClusterEvidence evidence) {
+        List<String> reasons = new ArrayList<>();
+        evidence.silence().map(Failure::what).ifPresent(reasons::add);
+        for (MemberEvidence member : evidence.members()) {
+            List<String> own = new ArrayList<>();
+            if (!member.trouble().isEmpty() && evidence.conditionOf(member) != MemberCondition.SERVES) {
+                own.add(member.trouble());
+            }
+            member.host().filter(HostEvidence::diskFull).ifPresent(host -> own.add("its disk is full"));
+            member.host()
+                    .filter(HostEvidence::clockWrong)
+                    .ifPresent(host ->
+                            own.add("its clock is wrong by " + host.ahead().toSeconds() + " s"));
+            member.findings().ifPresent(found -> own.addAll(of(found)));
+            member.known().map(KnownLogLine::cause).ifPresent(own::add);
+            own.stream().map(text -> member.name() + ": " + text).forEach(reasons::add);
+        }
+        return reasons;
+    }
+
+    private static List<String> of(MemberFindings found) {
+        List<String> own = new ArrayList<>();
+        found.data().flatMap(data -> data.damage()).ifPresent(own::add);
+        found.installation()
+                .portHolders()
+                .forEach(holder -> own.add("its port is used by " + holder + ": stop that first"));
+        if (found.installation().version().isEmpty()) {
+            own.add("its etcd program is missing or does not run");
+        }
+        if (!found.reason().isEmpty()) {
+            own.add("its log ends with: " + found.reason());
+        }
+        if (!found.differences().isEmpty()) {
+            own.add("the cluster file differs from " + String.join(" and ", found.differences()));
+        }
+        return own;
+    }
+}

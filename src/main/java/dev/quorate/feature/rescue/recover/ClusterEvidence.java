@@ -1,0 +1,153 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.change.journal.LastSnapshot;
+import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.SizeLog;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Everything known about a cluster that may be broken.
+ *
+ * @param cluster its name, or its first endpoint
+ * @param scope what commands need to mean this cluster, with a space before it; empty if they mean it anyway
+ * @param hosts whether its hosts are known
+ * @param created whether the cluster has ever run, as far as this machine knows
+ * @param state what the members say together; empty if no endpoint returned the member list
+ * @param refusal why etcd refuses to answer this user, if it does
+ * @param silence why the first endpoint does not answer, if none does, or why none can be asked
+ * @param expired certificates of this machine that have expired
+ * @param seen the last revision that this console has seen of it
+ * @param highest the highest revision that it is known to have had with its present data
+ * @param snapshot the newest undamaged one here; searched for only without a quorum, or if the revision has fallen
+ * @param serving collected only if all members serve
+ * @param unknown empty if it has a cluster file
+ */
+record ClusterEvidence(
+        String cluster,
+        String scope,
+        boolean hosts,
+        boolean created,
+        Optional<ClusterState> state,
+        Optional<Failure> refusal,
+        Optional<Failure> silence,
+        List<EndpointEvidence> endpoints,
+        List<MemberEvidence> members,
+        List<ExpiredCertificate> expired,
+        Optional<SizeLog.Entry> seen,
+        Optional<RevisionRecord> highest,
+        Optional<LastSnapshot> snapshot,
+        ServingEvidence serving,
+        Optional<UnknownCluster> unknown,
+        Optional<UnfinishedRecovery> recovery) {
+
+    ClusterEvidence {
+        endpoints = List.copyOf(endpoints);
+        members = List.copyOf(members);
+        expired = List.copyOf(expired);
+    }
+
+    /** What commands without an argument for the cluster need to mean this one, with a space before it; see {@code scope}. */
+    String context() {
+        return unknown.map(UnknownCluster::connection).orElse(scope.isEmpty() ? "" : " --context " + cluster);
+    }
+
+    /** From the members that answer, else from their data; empty if it is not clear which data belongs to the cluster. */
+    Optional<Long> clusterId() {
+        return state.map(ClusterState::clusterId).or(this::clusterIdOnDisk);
+    }
+
+    /** The ID that most data directories have. */
+    private Optional<Long> clusterIdOnDisk() {
+        Map<Long, Long> counts = members.stream()
+                .flatMap(member -> member.data().stream())
+                .filter(DataDirectory::startable)
+                .collect(Collectors.groupingBy(DataDirectory::clusterId, Collectors.counting()));
+        long most = counts.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        List<Long> ids = counts.keySet().stream()
+                .filter(id -> counts.getOrDefault(id, 0L) == most)
+                .toList();
+        return ids.size() == 1 ? Optional.of(ids.getFirst()) : Optional.empty();
+    }
+
+    MemberCondition conditionOf(MemberEvidence member) {
+        return member.condition(clusterId());
+    }
+
+    List<MemberEvidence> members(Predicate<MemberCondition> condition) {
+        return members.stream()
+                .filter(member -> condition.test(conditionOf(member)))
+                .toList();
+    }
+
+    /** An earlier revision, if the leader has far less now. */
+    Optional<RevisionRecord> fallenFrom() {
+        return highest.filter(earlier -> OlderData.hasFallen(state, earlier));
+    }
+
+    boolean quorum() {
+        return state.filter(ClusterState::quorum).isPresent();
+    }
+
+    /** Whether the hosts show that too few members run for a quorum. */
+    boolean tooFewRun() {
+        int running = members(condition -> condition.canVote() && condition != MemberCondition.STOPPED)
+                .size();
+        return members.stream().anyMatch(member -> member.host().isPresent())
+                && running < votesAtBest().needed();
+    }
+
+    /** The votes if every member that has its data is started. */
+    Quorum votesAtBest() {
+        int voters = state.map(known -> known.votes().voters()).orElseGet(this::votersOnDisk);
+        int able = (int) members(MemberCondition::canVote).stream()
+                .filter(MemberEvidence::votes)
+                .count();
+        return new Quorum(voters, Math.min(voters, able));
+    }
+
+    /** The cluster file can have members that never joined. They must not make a stopped cluster look like a lost one. */
+    private int votersOnDisk() {
+        return survivor()
+                .flatMap(MemberEvidence::data)
+                .map(DataDirectory::voters)
+                .filter(voters -> voters > 0)
+                .orElse(members.size());
+    }
+
+    /**
+     * All expired certificates that can be the cause: of the endpoints, of the members and, if no member answers, of this machine.
+     * Its file of CAs may have expired ones that nobody needs.
+     */
+    List<ExpiredCertificate> allExpired() {
+        return Stream.of(
+                        state.isEmpty() ? expired.stream() : Stream.<ExpiredCertificate>empty(),
+                        members.stream()
+                                .flatMap(member -> member.findings().stream())
+                                .flatMap(found -> found.certificates().expired().stream()),
+                        endpoints.stream().flatMap(endpoint -> endpoint.expired().stream()))
+                .flatMap(each -> each)
+                .distinct()
+                .toList();
+    }
+
+    /** The member with the most complete data, of those that do not serve. */
+    Optional<MemberEvidence> survivor() {
+        Comparator<MemberEvidence> best =
+                Comparator.comparing(member -> member.data().orElseThrow(), DataDirectory.BEST_FIRST);
+        return members.stream()
+                .filter(member -> conditionOf(member).canVote())
+                .filter(member -> member.data().isPresent())
+                .min(best);
+    }
+}

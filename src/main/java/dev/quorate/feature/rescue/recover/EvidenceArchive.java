@@ -1,0 +1,102 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.adapter.remote.ReadOnlyHost;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.change.hosts.ClusterHosts.Hosts;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.feature.rescue.recover.HostAnswers.Answer;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.output.Surface;
+import dev.quorate.kernel.output.View;
+import dev.quorate.kernel.output.ViewWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** Saves what is known about a broken cluster in one file, before anything is repaired. */
+final class EvidenceArchive {
+
+    private static final Duration LONGEST = Duration.ofSeconds(60);
+
+    private final ClusterHosts hosts;
+    private final Clock clock;
+    private final Clock working;
+
+    /** @param working stops while the operator answers a question */
+    EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
+        this.hosts = hosts;
+        this.clock = clock;
+        this.working = working;
+    }
+
+    /** Fails if {@code file} exists: the evidence in it may be all that is left. */
+    static void requireNew(Path file) {
+        if (Files.exists(file)) {
+            throw OperatorException.of(ExitCode.IO, file + " exists already", "name a new file with --to");
+        }
+    }
+
+    /** Writes the archive. A host that does not answer is left out; its file says why. */
+    void save(AssessedCluster cluster, Assessment assessment, Path file) throws InterruptedException {
+        Map<String, Answer<MemberDiagnostics>> papers =
+                cluster.known().isPresent() ? papers(cluster.known().get()) : Map.of();
+        Instant now = clock.instant();
+        try {
+            PrivateFiles.createFolder(file.toAbsolutePath().resolveSibling(""));
+            AtomicFile.replace(file, draft -> {
+                try (TarFile archive = new TarFile(Channels.newOutputStream(PrivateFiles.open(draft)), now)) {
+                    write(archive, assessment, papers);
+                }
+            });
+        } catch (IOException e) {
+            throw new OperatorException(
+                    new Failure(
+                            "cannot write " + file + ": " + e.getMessage(),
+                            "choose another place with --to",
+                            ExitCode.IO),
+                    e);
+        }
+    }
+
+    private Map<String, Answer<MemberDiagnostics>> papers(KnownCluster cluster) throws InterruptedException {
+        try (Hosts open = hosts.open(cluster.spec())) {
+            List<NodeLayout> layouts = cluster.layouts(member -> new ReadOnlyHost(open.of(member)));
+            try (var asked = HostAnswers.ask(layouts, working, MemberDiagnostics::of)) {
+                return asked.within(LONGEST);
+            }
+        }
+    }
+
+    private static void write(TarFile archive, Assessment assessment, Map<String, Answer<MemberDiagnostics>> papers)
+            throws IOException {
+        View view = new AssessmentView(assessment);
+        archive.add("assessment.txt", written(view, OutputFormat.TABLE));
+        archive.add("assessment.json", written(view, OutputFormat.JSON));
+        for (Map.Entry<String, Answer<MemberDiagnostics>> member : papers.entrySet()) {
+            Answer<MemberDiagnostics> answer = member.getValue();
+            MemberDiagnostics found = answer.value().orElseGet(() -> MemberDiagnostics.missing(answer.trouble()));
+            for (Map.Entry<String, byte[]> each : found.files().entrySet()) {
+                archive.add(member.getKey() + "/" + each.getKey(), each.getValue());
+            }
+        }
+    }
+
+    private static byte[] written(View view, OutputFormat format) {
+        var out = new ByteArrayOutputStream();
+        new ViewWriter(out, Surface.PIPE).write(view, format);
+        return out.toByteArray();
+    }
+}

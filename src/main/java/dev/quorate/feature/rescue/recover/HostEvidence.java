@@ -1,0 +1,60 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * What the host of a member says at first sight.
+ *
+ * @param service what the process of the member does
+ * @param free bytes that are free for its data; -1 if not known
+ * @param ahead how far the clock is ahead of this machine's, in whole seconds
+ */
+record HostEvidence(State service, long free, Duration ahead) {
+
+    /** etcd allocates a file of this size for its write-ahead log, and ends if it cannot. */
+    private static final long LEAST_FREE = 64L << 20;
+
+    private static final long UNKNOWN = -1;
+
+    private static final Duration WRONG = Duration.ofSeconds(3);
+
+    private static final ShellScript ROOM = ShellScript.file("room-for-data", "find out the free space");
+
+    static HostEvidence of(NodeLayout layout, Clock clock) throws InterruptedException {
+        Node node = layout.node();
+        List<String> lines = node.host()
+                .run(ROOM.reads(node.dataDirectory()))
+                .orThrow()
+                .text()
+                .lines()
+                .toList();
+        Instant there = Instant.ofEpochSecond(Long.parseLong(lines.get(0)));
+        Duration ahead =
+                Duration.ofSeconds(Duration.between(clock.instant(), there).toSeconds());
+        return new HostEvidence(node.state(), free(lines), ahead);
+    }
+
+    /** A disk that fails may not say how much is free, and the host must not count as silent because of it. */
+    private static long free(List<String> lines) {
+        return lines.size() > 1 && lines.get(1).matches("\\d{1,15}") ? Long.parseLong(lines.get(1)) * 1024 : UNKNOWN;
+    }
+
+    boolean knowsFree() {
+        return free != UNKNOWN;
+    }
+
+    boolean diskFull() {
+        return knowsFree() && free < LEAST_FREE;
+    }
+
+    boolean clockWrong() {
+        return ahead.abs().compareTo(WRONG) > 0;
+    }
+}

@@ -1,0 +1,95 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.kernel.output.Quoting;
+import java.util.Optional;
+
+/** What to do about one member while the others have a quorum. */
+record MemberAdvice(ClusterEvidence evidence) {
+
+    private static final String COPIED = "copies the data of the others; " + Advice.NOTHING_LOST;
+
+    /** How {@link KnownLogLine#remedy} says that the member has to be replaced. */
+    private static final String REPLACE = "member replace NAME";
+
+    Advice of(MemberEvidence member, MemberCondition condition) {
+        String name = member.name();
+        return switch (condition) {
+            case SERVES, REFUSES, STOPPED -> start(member);
+            case NO_LEADER, RUNS ->
+                member.misconfigured()
+                        ? new Advice(
+                                up(),
+                                "writes the files of " + name + " as the cluster file says and restarts it; "
+                                        + Advice.NOTHING_LOST)
+                        : new Advice(
+                                evidence.hosts() ? "host logs --explain --hosts " + name + evidence.context() : "",
+                                "the process of " + name + " runs, but does not take part: etcd's log says why");
+            case DAMAGED, FOREIGN, NOT_LISTED -> rebuild(name);
+            case EMPTY -> new Advice(replace(name), COPIED);
+            case UNREADABLE -> new Advice("", "make the files of " + name + " readable, then run recover again");
+            case HOST_SILENT ->
+                new Advice(
+                        replace(name) + " --host ADDRESS",
+                        "only if the host of " + name + " is gone for good; else start it again; "
+                                + Advice.NOTHING_LOST);
+            case SILENT ->
+                evidence.unknown().isPresent() && !evidence.hosts()
+                        ? evidence.unknown().get().checkHosts()
+                        : new Advice(
+                                "",
+                                "start etcd on the host of %s; only if that is gone for good, run member remove %s"
+                                        .formatted(name, name + evidence.context()));
+        };
+    }
+
+    /** What the log says to do, if the member ended by itself and its last words are known. */
+    private Advice start(MemberEvidence member) {
+        return member.known()
+                .map(line -> known(member.name(), line))
+                .or(() -> repairOwner(member))
+                .orElseGet(() -> new Advice(up(), "starts what is stopped; " + Advice.NOTHING_LOST));
+    }
+
+    /** Empty unless {@code member} is down and has data that another user owns. */
+    Optional<Advice> repairOwner(MemberEvidence member) {
+        return member.findings()
+                .flatMap(found -> found.installation().ownerRepair())
+                .map(chown -> new Advice(
+                        "host exec --hosts %s --sudo %s%s"
+                                .formatted(member.name(), Quoting.of(chown.line()), evidence.context()),
+                        "another user owns data of %s; %s; then run recover again"
+                                .formatted(member.name(), Advice.NOTHING_LOST)));
+    }
+
+    /** The other remedies are sentences. The cause is among the reasons already. */
+    private Advice known(String member, KnownLogLine line) {
+        return line.remedy().equals(REPLACE)
+                ? new Advice(replace(member), line.cause() + "; " + COPIED)
+                : new Advice("", line.remedy().replace(REPLACE, replace(member)));
+    }
+
+    String up() {
+        return "cluster up" + evidence.scope();
+    }
+
+    String replace(String member) {
+        return "member replace " + member + evidence.scope();
+    }
+
+    Advice rebuild(String member) {
+        return onHosts(
+                "recover member " + Quoting.of(member) + evidence.scope(),
+                "copies the data of the majority; writes that only " + member
+                        + " has are lost to the cluster, and moved aside on its host");
+    }
+
+    /** Advice to run a command that needs a cluster file; if only endpoints are known, advice to create it. */
+    Advice onHosts(String command, String effect) {
+        Advice repair = new Advice(command, effect);
+        return evidence.unknown()
+                .filter(_ -> !evidence.hosts())
+                .map(unknown -> unknown.adoptFor(repair))
+                .orElse(repair);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.quorate.feature.rescue.recover;
+
+import java.util.Locale;
+
+/** What became of a member. */
+enum MemberCondition {
+    SERVES("serves"),
+    REFUSES("refuses this user"),
+    NO_LEADER("no leader"),
+    RUNS("runs, but does not answer"),
+    STOPPED("stopped"),
+    EMPTY("no data"),
+    DAMAGED("damaged data"),
+    FOREIGN("data of another cluster"),
+    NOT_LISTED("not in the member list"),
+    UNREADABLE("files cannot be read"),
+    HOST_SILENT("host unreachable"),
+    SILENT("unreachable");
+
+    private final String text;
+
+    MemberCondition(String text) {
+        this.text = text;
+    }
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    String text() {
+        return text;
+    }
+
+    /** Whether it can take part in a quorum of the cluster again with the data that it has. */
+    boolean canVote() {
+        return this == SERVES || this == REFUSES || this == NO_LEADER || this == RUNS || this == STOPPED;
+    }
+
+    /** Whether it needs a copy of the data of the others. */
+    boolean needsData() {
+        return this == EMPTY || this == DAMAGED || this == FOREIGN || this == NOT_LISTED;
+    }
+}

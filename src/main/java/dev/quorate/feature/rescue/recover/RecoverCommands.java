@@ -1,0 +1,109 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.session.audit.Auditor;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** {@code recover} and {@code recover collect}. */
+final class RecoverCommands implements CommandGroup {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private static final Flag<Optional<Path>> TO = Flag.optional(
+            "to",
+            ValueType.of("file", Path::of).completing(CompletionKind.FILE),
+            "the archive to write (default: in this directory, named after the cluster and the time)");
+
+    private final AssessedClusters clusters;
+    private final EvidenceCollector collector;
+    private final EvidenceArchive archive;
+    private final Auditor auditor;
+
+    RecoverCommands(AssessedClusters clusters, EvidenceCollector collector, EvidenceArchive archive, Auditor auditor) {
+        this.clusters = clusters;
+        this.collector = collector;
+        this.archive = archive;
+        this.auditor = auditor;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                command("recover", "Finds out what is wrong with a broken cluster, and how to repair it")
+                        .alias("recover assess")
+                        .details("""
+                    Asks all members and checks all hosts: processes, disks, clocks, certificates, configuration and the \
+                    data that each member has. Then says what is wrong, which command repairs it, what that costs, and what \
+                    else is possible. Changes nothing.
+
+                    Works without a quorum, and if members or hosts are gone. Without a cluster file it asks the \
+                    endpoints or, with --hosts, uses nothing but SSH. The exit status is 0 if the cluster is healthy.
+
+                      recover
+                      recover prod
+                      recover --hosts 10.0.0.1,10.0.0.2 --ssh-user root\
+                    """)
+                        .runs(this::assess),
+                command("recover collect", "Saves logs, configurations and status of a cluster in one file")
+                        .details("""
+                    Run it before you repair anything, to find the cause later. The archive (tar.gz) contains what recover \
+                    found and, from each host, the end of etcd's log, its configuration without secrets, its unit and a \
+                    listing of the data directory. Only you can read the file.
+
+                      recover collect
+                      recover collect prod --to /srv/cases/prod.tar.gz\
+                    """)
+                        .flags(TO)
+                        .runs(this::collect));
+    }
+
+    private CommandSpec.Builder command(String words, String summary) {
+        return CommandSpec.named(words, summary)
+                .explainedBy(line -> clusters.with(line, collector::of))
+                .group("Recovery")
+                .arguments(ClusterChoice.NAME)
+                .flags(ClusterChoice.FILE, UnknownCluster.HOSTS, UnknownCluster.SSH_USER, UnknownCluster.UNIT)
+                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+    }
+
+    private void assess(Invocation line) throws Exception {
+        Instant start = auditor.clock().instant();
+        Assessment assessment = clusters.with(line, cluster -> Assessor.of(collector.of(cluster)));
+        auditor.recordIfPossible(start, assessment.evidence().cluster(), assessment.event(), 0);
+        line.print(new AssessmentView(assessment));
+        if (assessment.condition() != ClusterCondition.HEALTHY) {
+            throw OperatorException.of(ExitCode.ERROR, assessment.evidence().cluster() + " is not healthy");
+        }
+    }
+
+    private void collect(Invocation line) throws Exception {
+        Path file = clusters.with(line, cluster -> {
+            Path target = line.get(TO).orElseGet(() -> named(cluster)).toAbsolutePath();
+            EvidenceArchive.requireNew(target);
+            archive.save(cluster, Assessor.of(collector.of(cluster)), target);
+            return target;
+        });
+        line.print(new CollectedView(file));
+    }
+
+    private Path named(AssessedCluster cluster) {
+        String name = cluster.name().replaceAll("[^A-Za-z0-9._-]", "-");
+        return Path.of(name + "-" + TIME.format(auditor.clock().instant()) + ".tar.gz");
+    }
+}

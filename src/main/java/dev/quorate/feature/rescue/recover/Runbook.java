@@ -1,0 +1,64 @@
+package dev.quorate.feature.rescue.recover;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Explains one disaster: how to recognise it, what to do, what it costs.
+ *
+ * @param title one line, for the list
+ * @param text its lines; those indented by four spaces are commands
+ */
+record Runbook(String name, String title, List<String> text) {
+
+    private static final String FILE = "runbooks.txt";
+    private static final String HEADING = "# ";
+
+    /** All runbooks, in the order of the file. */
+    static List<Runbook> all() {
+        List<Runbook> all = new ArrayList<>();
+        List<String> text = new ArrayList<>();
+        for (String line : lines().reversed()) {
+            if (line.startsWith(HEADING)) {
+                String[] heading = line.substring(HEADING.length()).split(": ", 2);
+                all.addFirst(new Runbook(heading[0], heading[1], withoutEmptyEnd(text.reversed())));
+                text.clear();
+            } else {
+                text.add(line);
+            }
+        }
+        return all;
+    }
+
+    private static List<String> withoutEmptyEnd(List<String> lines) {
+        return String.join("\n", lines).strip().lines().toList();
+    }
+
+    static Optional<Runbook> named(String name) {
+        return all().stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    /** The commands it tells to type. */
+    List<String> commands() {
+        return text.stream()
+                .filter(line -> line.startsWith("    "))
+                .map(String::strip)
+                .toList();
+    }
+
+    private static List<String> lines() {
+        try (InputStream file = Objects.requireNonNull(Runbook.class.getResourceAsStream(FILE), FILE)) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Nearest;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** {@code runbook}. */
+final class RunbookCommands implements CommandGroup {
+
+    private static final Argument<Optional<String>> NAME =
+            Argument.optional("name", ValueTypes.TEXT.named("name"), "name of the runbook; without it, lists them all");
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named("runbook", "Explains a disaster and what to do about it")
+                .group("Recovery")
+                .details("""
+                    Needs no cluster and no network.
+
+                      runbook
+                      runbook quorum-lost\
+                    """)
+                .arguments(NAME)
+                .runs(this::show));
+    }
+
+    private void show(Invocation line) {
+        Optional<String> name = line.get(NAME);
+        if (name.isEmpty()) {
+            line.print(new RunbookListView(Runbook.all()));
+            return;
+        }
+        line.print(new RunbookView(Runbook.named(name.get()).orElseGet(() -> nearest(line, name.get()))));
+    }
+
+    private static Runbook nearest(Invocation line, String name) {
+        Runbook nearest = Nearest.to(
+                        name, Runbook.all().stream().map(Runbook::name).toList())
+                .flatMap(Runbook::named)
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "unknown runbook \"" + name + "\"",
+                        Runbook.all().stream()
+                                .map(Runbook::name)
+                                .collect(Collectors.joining(", ", "choose one of: ", ""))));
+        line.note("unknown runbook \"" + name + "\"; showing the closest match, " + nearest.name());
+        return nearest;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.session.audit.SecretRule;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Removes secrets from configuration files, units and logs: private keys, logins in URLs, and what follows a name that says that
+ * its value is secret, up to the end of the line.
+ */
+final class SecretLines {
+
+    /** A name before a value, anywhere in a line: {@code Environment="ETCD_PASSWORD=x"}, {@code --password x}. */
+    private static final Pattern NAME = Pattern.compile("([\\w.-]++)[\"']?(\\s*[=:,]\\s*|\\s+)(?=\\S)");
+
+    private static final Pattern LOGIN = Pattern.compile("://[^/\\s@\"']+@");
+    private static final String REMOVED = "(removed)";
+
+    private SecretLines() {}
+
+    static byte[] removedFrom(byte[] text) {
+        List<String> lines = new ArrayList<>();
+        boolean key = false;
+        for (String line : new String(text, StandardCharsets.UTF_8).lines().toList()) {
+            boolean begins = line.contains("-----BEGIN") && line.contains("PRIVATE KEY");
+            if (begins) {
+                lines.add(REMOVED);
+            }
+            key |= begins;
+            if (!key) {
+                lines.add(removedFrom(line));
+            }
+            key &= !line.contains("-----END");
+        }
+        return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String removedFrom(String line) {
+        String open = LOGIN.matcher(line).replaceAll("://" + REMOVED + "@");
+        Matcher name = NAME.matcher(open);
+        while (name.find()) {
+            boolean hasValue = !name.group(2).isBlank() || name.group(1).startsWith("-");
+            if (hasValue && isSecret(name.group(1))) {
+                return open.substring(0, name.end()) + REMOVED;
+            }
+        }
+        return open;
+    }
+
+    /** The token of a cluster protects nothing, and two clusters with the same one are worth knowing about. */
+    private static boolean isSecret(String name) {
+        return SecretRule.USUAL.hides(name)
+                && !name.toLowerCase(Locale.ROOT).replace('_', '-').endsWith("initial-cluster-token");
+    }
+}

@@ -1,0 +1,234 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.MemberState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Judges a cluster that has a quorum. What endangers data comes first, then what stops writes, then what costs votes. */
+record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice members) {
+
+    /** How many times faster another disk must be: moving the leader does not help if all are slow. */
+    private static final int FASTER = 4;
+
+    Assessment assess() {
+        return new OlderData(evidence, state, members)
+                .assess()
+                .or(this::corrupt)
+                .or(this::full)
+                .or(this::degraded)
+                .or(this::mixedVersions)
+                .or(this::slowLeader)
+                .orElseGet(this::healthy);
+    }
+
+    /** Whether there is such an alarm, even one of a former member: etcd refuses writes until it is disarmed. */
+    private boolean raised(Alarm.Type type) {
+        return state.alarms().stream().anyMatch(alarm -> alarm.type() == type);
+    }
+
+    /** The hashes count more than the alarm: a corrupt leader raises it for the members that differ from itself. */
+    private Optional<Assessment> corrupt() {
+        MemberHashes hashes = evidence.serving().hashes();
+        if (!hashes.differ() && !raised(Alarm.Type.CORRUPT)) {
+            return Optional.empty();
+        }
+        List<Advice> advice = (hashes.differ() ? outvoted(hashes) : alarmed(hashes))
+                .stream().map(members::rebuild).toList();
+        return found(
+                ClusterCondition.CORRUPT,
+                List.of(hashes.differ() ? hashes.text(state.members()) : "the alarm CORRUPT is raised"),
+                advice.isEmpty() ? List.of(withoutSuspect(hashes)) : advice);
+    }
+
+    private List<String> outvoted(MemberHashes hashes) {
+        return state.members().stream()
+                .filter(member ->
+                        member.endpoint().filter(hashes.outvoted()::contains).isPresent())
+                .map(MemberState::name)
+                .toList();
+    }
+
+    /** Only those that are down, or that cannot be compared with a majority that agrees. */
+    private List<String> alarmed(MemberHashes hashes) {
+        boolean majority = hashes.hashes().size() >= state.votes().needed();
+        return state.members().stream()
+                .filter(member -> !member.healthy()
+                        || (majority
+                                && member.endpoint()
+                                        .filter(hashes.hashes()::containsKey)
+                                        .isEmpty()))
+                .filter(member -> state.alarmsOf(member).stream().anyMatch(alarm -> alarm.type() == Alarm.Type.CORRUPT))
+                .map(MemberState::name)
+                .toList();
+    }
+
+    private Advice withoutSuspect(MemberHashes hashes) {
+        return !hashes.differ() && hashes.hashes().size() == state.members().size()
+                ? new Advice(
+                        "alarm disarm" + evidence.context(),
+                        "all members have the same data now; " + Advice.NOTHING_LOST)
+                : new Advice(
+                        "endpoint hashkv --cluster --command-timeout 2m" + evidence.context(),
+                        "it is not known which member is wrong: rebuild one that differs from the majority with recover member; if there is no majority, restore a snapshot");
+    }
+
+    private Optional<Assessment> full() {
+        Advice advice = new Advice(
+                "space recover" + evidence.context(), "compacts and defragments; history is lost, no current key is");
+        return raised(Alarm.Type.NOSPACE)
+                ? found(ClusterCondition.NO_SPACE, List.of(), List.of(advice))
+                : Optional.empty();
+    }
+
+    private Optional<Assessment> degraded() {
+        List<MemberEvidence> broken = evidence.members(condition -> condition != MemberCondition.SERVES);
+        if (broken.isEmpty()) {
+            return Optional.empty();
+        }
+        if (broken.stream()
+                .allMatch(member ->
+                        evidence.conditionOf(member) == MemberCondition.NO_LEADER && !member.misconfigured())) {
+            return cutOff(broken);
+        }
+        boolean damaged = !evidence.members(MemberCondition.DAMAGED::equals).isEmpty();
+        return found(
+                damaged ? ClusterCondition.CORRUPT : ClusterCondition.DEGRADED,
+                removedWithData(),
+                broken.stream()
+                        .sorted(Comparator.comparing(evidence::conditionOf))
+                        .map(member -> members.of(member, evidence.conditionOf(member)))
+                        .distinct()
+                        .toList());
+    }
+
+    /** A member that is started with force-new-cluster removes the others, even if they have writes that it lacks. */
+    private List<String> removedWithData() {
+        return evidence.members(MemberCondition.NOT_LISTED::equals).stream()
+                .flatMap(member -> member
+                        .data()
+                        .map(data ->
+                                "%s is no longer a member, and its data (revision %d) may have writes that the cluster lacks; before rebuilding it, run 'snapshot diff' on a copy of its member/snap/db"
+                                        .formatted(member.name(), data.revision()))
+                        .stream())
+                .toList();
+    }
+
+    private Optional<Assessment> cutOff(List<MemberEvidence> minority) {
+        String urls = minority.stream()
+                .flatMap(member -> member.state().stream())
+                .flatMap(member -> member.member().peerUrls().stream())
+                .collect(Collectors.joining(", "));
+        Advice repair = new Advice(
+                "",
+                "repair the network or firewall between %s and %s; members then catch up by themselves, and %s"
+                        .formatted(
+                                urls,
+                                MemberEvidence.names(evidence.members(MemberCondition.SERVES::equals)),
+                                Advice.NOTHING_LOST));
+        return found(
+                ClusterCondition.NETWORK_SPLIT,
+                List.of("no message of the leader reaches " + MemberEvidence.names(minority)),
+                List.of(repair, members.of(minority.getFirst(), MemberCondition.NO_LEADER)));
+    }
+
+    private Optional<Assessment> mixedVersions() {
+        TreeMap<EtcdVersion, List<String>> running = new TreeMap<>();
+        for (MemberState member : state.members()) {
+            member.status()
+                    .flatMap(status -> EtcdVersion.parse(status.version()))
+                    .ifPresent(version -> running.computeIfAbsent(version, _ -> new ArrayList<>())
+                            .add(member.name()));
+        }
+        if (running.size() < 2) {
+            return Optional.empty();
+        }
+        Advice up = changeVersion("upgrade", running.lastKey());
+        Advice down = changeVersion("downgrade", running.firstKey());
+        return found(
+                ClusterCondition.MIXED_VERSIONS,
+                running.entrySet().stream()
+                        .map(each -> "etcd " + each.getKey() + ": " + String.join(", ", each.getValue()))
+                        .toList(),
+                isDowngrading() ? List.of(down) : List.of(up, down));
+    }
+
+    private boolean isDowngrading() {
+        return state.members().stream()
+                .flatMap(member ->
+                        member.status().flatMap(status -> status.storage().downgrade()).stream())
+                .anyMatch(EndpointStatus.DowngradeInfo::enabled);
+    }
+
+    private Advice changeVersion(String verb, EtcdVersion version) {
+        return members.onHosts(
+                "cluster " + verb + " " + version + evidence.scope(),
+                "restarts the other members with that version, one at a time; " + Advice.NOTHING_LOST);
+    }
+
+    private Optional<Assessment> slowLeader() {
+        Map<String, Double> syncs = evidence.serving().syncs();
+        String leader = state.leader().map(MemberState::name).orElse("");
+        double slow = syncs.getOrDefault(leader, 0.0);
+        return syncs.entrySet().stream()
+                .filter(other ->
+                        slow > ServingEvidence.SLOW_SYNC && other.getValue() * FASTER < slow && votes(other.getKey()))
+                .min(Map.Entry.comparingByValue())
+                .flatMap(fast -> found(
+                        ClusterCondition.SLOW_DISK,
+                        List.of("the leader %s takes %d ms to sync its log, %s %d ms"
+                                .formatted(
+                                        leader,
+                                        Math.round(slow * 1000),
+                                        fast.getKey(),
+                                        Math.round(fast.getValue() * 1000))),
+                        List.of(new Advice(
+                                "move-leader " + Quoting.of(fast.getKey()) + evidence.context(),
+                                Advice.NOTHING_LOST + "; then check the disk of " + leader))));
+    }
+
+    private boolean votes(String name) {
+        return state.members().stream()
+                .anyMatch(member -> member.votes() && member.name().equals(name));
+    }
+
+    private Assessment healthy() {
+        MassDeletion.Search deletion = evidence.serving().deletion();
+        return assessment(
+                ClusterCondition.HEALTHY,
+                Stream.concat(deletion.lines(), slowDisks()).toList(),
+                deletion.found().map(found -> found.undo(evidence.context())).stream()
+                        .toList());
+    }
+
+    private Stream<String> slowDisks() {
+        return evidence.serving().syncs().entrySet().stream()
+                .filter(sync -> sync.getValue() > ServingEvidence.SLOW_SYNC)
+                .map(sync -> "the disk of %s is slow: it takes %d ms to sync the log"
+                        .formatted(sync.getKey(), Math.round(sync.getValue() * 1000)));
+    }
+
+    private Optional<Assessment> found(ClusterCondition condition, List<String> reasons, List<Advice> advice) {
+        return Optional.of(assessment(condition, reasons, advice));
+    }
+
+    private Assessment assessment(ClusterCondition condition, List<String> reasons, List<Advice> advice) {
+        return new Assessment(
+                evidence,
+                condition,
+                Stream.concat(reasons.stream(), Assessor.reasons(evidence).stream())
+                        .toList(),
+                advice);
+    }
+}

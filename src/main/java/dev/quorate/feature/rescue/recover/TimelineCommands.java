@@ -1,0 +1,78 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.spec.file.ClusterFiles;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.audit.AuditEntry;
+import dev.quorate.session.audit.AuditFile;
+import dev.quorate.session.audit.AuditFlags;
+import dev.quorate.session.audit.AuditQuery;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code recover timeline}. */
+public record TimelineCommands(QuorateHome home, Sessions sessions, Clock clock) implements CommandGroup {
+
+    private static final Argument<Optional<String>> ONE_CLUSTER =
+            Argument.optional("name", AuditFlags.CLUSTER, "the cluster (default: the one in use)");
+    private static final Flag<Duration> PERIOD =
+            Flag.value("since", ValueTypes.DURATION, Duration.ofDays(1), "how far to go back: 2h, 7d");
+
+    /** Keeps the memory of a timeline bounded. */
+    private static final int LONGEST_TIMELINE = 20_000;
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("recover timeline", "Writes what was found and done in an incident as Markdown")
+                        .group("Recovery")
+                        .details("""
+                        Lists from the audit log what recover found, each command that changed the cluster, and its \
+                        steps, with times and results. Needs no connection to the cluster.
+                          recover timeline
+                          recover timeline prod --since 3h > incident.md\
+                        """)
+                        .arguments(ONE_CLUSTER)
+                        .flags(PERIOD, AuditFlags.ALL, AuditFlags.FILE)
+                        .runs(this::timeline));
+    }
+
+    private void timeline(Invocation line) {
+        String cluster = line.get(ONE_CLUSTER).orElseGet(this::clusterInUse);
+        Instant since = clock.instant().minus(line.get(PERIOD));
+        AuditQuery query = new AuditQuery(Optional.of(cluster), since, line.get(AuditFlags.ALL), LONGEST_TIMELINE);
+        List<AuditEntry> entries = query.on(file(line), line::note);
+        if (entries.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "nothing was recorded for %s in the last %s"
+                            .formatted(cluster, DurationText.text(line.get(PERIOD))),
+                    "go further back with --since, or list all clusters' entries with: audit show");
+        }
+        line.print(new TimelineView(cluster, entries));
+    }
+
+    private String clusterInUse() {
+        return new ClusterChoice(home, sessions)
+                .fileInUse()
+                .map(ClusterFiles::nameOf)
+                .orElseGet(() -> sessions.current().shownName());
+    }
+
+    private AuditFile file(Invocation line) {
+        return new AuditFile(line.get(AuditFlags.FILE).orElseGet(home::audit));
+    }
+}

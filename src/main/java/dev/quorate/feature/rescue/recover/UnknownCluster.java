@@ -1,0 +1,97 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.remote.ReadOnlyHost;
+import dev.quorate.change.adoption.HostAdopter;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.SshSpec;
+import dev.quorate.model.spec.TlsMode;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.SpecWriter;
+import dev.quorate.session.QuorateHome;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A cluster without a cluster file, known only by its endpoints or by its hosts.
+ *
+ * @param name that its file would get
+ * @param hosts for SSH: those that the operator has named, else those of the endpoints
+ * @param flags what else is needed to adopt it, each with a space before it
+ * @param connection the flags that other commands need to connect to it; empty if the session has them
+ */
+record UnknownCluster(String name, List<String> hosts, String flags, String connection) {
+    static final Flag<List<String>> HOSTS = Flag.list(
+            "hosts", ValueTypes.TEXT.named("address"), "hosts of a cluster that has no cluster file; one is enough");
+    static final Flag<Optional<String>> SSH_USER =
+            Flag.optional("ssh-user", ValueTypes.TEXT.named("user"), "with --hosts: the user for SSH");
+    static final Flag<Optional<String>> UNIT = Flag.optional(
+            "unit", ValueTypes.TEXT.named("unit"), "with --hosts: the unit that starts etcd, if it is not found");
+
+    /**
+     * @param settings how the operator connects to it
+     * @param standing whether later lines connect in the same way
+     */
+    static UnknownCluster of(Values line, String name, EtcdSettings settings, boolean standing) {
+        EtcdSettings.Tls tls = settings.tls();
+        String files = flag("cacert", tls.caCertificate()) + flag("cert", tls.certificate()) + flag("key", tls.key());
+        String endpoints = settings.endpoints().stream().map(Endpoint::text).collect(Collectors.joining(","));
+        List<String> hosts = line.get(HOSTS).isEmpty()
+                ? settings.endpoints().stream().map(Endpoint::host).distinct().toList()
+                : line.get(HOSTS);
+        return new UnknownCluster(
+                name,
+                hosts,
+                flag("ssh-user", line.get(SSH_USER)) + flag("unit", line.get(UNIT)) + files,
+                standing ? "" : flag("endpoints", Optional.of(endpoints)) + files);
+    }
+
+    private static String flag(String name, Optional<?> value) {
+        return value.map(given -> " --" + name + " " + Quoting.of(given.toString()))
+                .orElse("");
+    }
+
+    /** Reads what its cluster file would say from its hosts. Nothing is written. */
+    KnownCluster find(Values line, ClusterHosts connections, QuorateHome home) throws InterruptedException {
+        SshSpec ssh = line.get(SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
+        try (ClusterHosts.Hosts open = connections.open(
+                ClusterSpec.of(name, HostAdopter.unnamed(hosts)).withSsh(ssh))) {
+            ClusterSpec spec = new HostAdopter(member -> new ReadOnlyHost(open.of(member)), line.get(UNIT), ssh)
+                    .adopt(name, hosts)
+                    .spec();
+            ClusterHome unused = new ClusterHome(home.cluster(name));
+            return new KnownCluster(ClusterDocument.parse(unused.file(), SpecWriter.write(spec, name)), spec, unused);
+        }
+    }
+
+    /** With what adopting {@code found} needs besides: a client certificate, if {@code settings} have none. */
+    UnknownCluster asFound(ClusterSpec found, EtcdSettings settings) {
+        boolean lacks = found.tls().clients() == TlsMode.MUTUAL
+                && settings.tls().certificate().isEmpty();
+        return lacks ? new UnknownCluster(name, hosts, flags + " --copy-certificate", connection) : this;
+    }
+
+    /** What to do before {@code repair}, which needs a cluster file. */
+    Advice adoptFor(Advice repair) {
+        return new Advice(
+                "cluster adopt " + name + reach(),
+                "creates the cluster file for the next step, '%s': %s".formatted(repair.command(), repair.effect()));
+    }
+
+    Advice checkHosts() {
+        return new Advice("recover" + reach(), "checks the hosts and their data by SSH");
+    }
+
+    private String reach() {
+        return " --hosts " + Quoting.of(String.join(",", hosts)) + flags;
+    }
+}

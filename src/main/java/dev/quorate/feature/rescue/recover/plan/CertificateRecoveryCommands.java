@@ -1,0 +1,69 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.util.List;
+
+/** {@code recover certificates}. */
+public final class CertificateRecoveryCommands implements CommandGroup {
+    private static final Flag<Boolean> NEW_CA = Flag.bool(
+            "new-ca", "creates a new CA if the key of the old one is lost; all clients then need new certificates");
+
+    private final SharedServices shared;
+    private final ClusterChoice choice;
+
+    public CertificateRecoveryCommands(SharedServices shared) {
+        this.shared = shared;
+        this.choice = new ClusterChoice(shared.home(), shared.sessions());
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named(
+                        "recover certificates", "Replaces expired or wrong certificates, also if the cluster is down")
+                .group("Recovery")
+                .longRunning()
+                .details("""
+    Issues what has expired or is missing, renews an expired CA, and puts the certificates and the CA of this \
+    machine on every host. Members that still do not answer are restarted together, others one at a time and \
+    only if their CA has changed. No data is touched.
+    If the command is interrupted, run it again.
+      recover certificates
+      recover certificates prod --dry-run\
+    """)
+                .effect(Effect.DISRUPTS)
+                .changes(choice::target)
+                .arguments(ClusterChoice.NAME)
+                .flags(ClusterChoice.FILE, NEW_CA)
+                .flags(
+                        PassphraseFlags.FILE,
+                        PassphraseFlags.ENVIRONMENT,
+                        SudoFlags.FILE,
+                        SudoFlags.ENVIRONMENT,
+                        PlanHash.APPROVE)
+                .runs(this::recover));
+    }
+
+    private void recover(Invocation line) throws Exception {
+        KnownCluster cluster = choice.cluster(line);
+        new ClusterCertificates(cluster.spec()).requireUsed();
+        var recovery =
+                new RecoverCertificates(line.get(NEW_CA), shared.passphrases().once(line), shared.clock());
+        recovery.requireSigner(cluster);
+        shared.operations().run(line, cluster, recovery);
+        if (!line.dryRun() && (cluster.home().isAdopted() || line.get(NEW_CA))) {
+            shared.clusterContexts()
+                    .update(cluster.spec().name(), shared.operations().connection(cluster));
+        }
+    }
+}

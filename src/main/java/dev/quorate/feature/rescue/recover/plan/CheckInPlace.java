@@ -1,0 +1,70 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.Advisories;
+import dev.quorate.adapter.etcd.Advisory;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Refuses to use {@code force-new-cluster} on the original data of a member unless the cluster is lost, no other member has more
+ * data, and its release of etcd has no known problem with that option.
+ *
+ * @param nodes the members whose hosts answer
+ * @param voters number of members that the cluster had, if the data does not tell
+ */
+record CheckInPlace(String cluster, Node member, List<Node> nodes, int voters) implements CheckStep {
+    /** Older releases did not get the fixes. */
+    private static final EtcdVersion OLDEST = new EtcdVersion(3, 5, 0);
+
+    @Override
+    public String title() {
+        return "check surviving data";
+    }
+
+    @Override
+    public String target() {
+        return cluster;
+    }
+
+    /** Why {@code version} must not be started with the option on data that matters; empty if it may. */
+    static Optional<String> unfit(EtcdVersion version) {
+        if (!version.atLeast(OLDEST)) {
+            return Optional.of("force-new-cluster keeps learners and can keep other members");
+        }
+        return Advisories.known().concerning(List.of(version)).stream()
+                .filter(advisory -> advisory.isBroughtAboutBy("force-new-cluster"))
+                .map(Advisory::what)
+                .findFirst();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        EtcdVersion version = member.program().version();
+        Optional<String> problem = unfit(version);
+        return problem.isPresent()
+                ? StepState.blocked("in etcd " + version + ", " + problem.get(), "leave out --in-place")
+                : judge(Survivors.of(nodes, voters));
+    }
+
+    private StepState judge(Survivors left) {
+        Optional<Survivor> own = left.found().stream()
+                .filter(each -> each.node().name().equals(member.name()))
+                .findFirst();
+        if (own.isEmpty()) {
+            return StepState.blocked(member.name() + " has no data that etcd can start with", "leave out --in-place");
+        }
+        Survivor best = left.found().getFirst();
+        if (best.data().log().last().compareTo(own.get().data().log().last()) > 0) {
+            return StepState.blocked(
+                    best.described() + ", which is more than " + member.name() + " has",
+                    "use --in-place " + best.node().name());
+        }
+        // A member that was forced before knows only itself, but the others may still have their quorum.
+        Survivors all = left.voters() == 1 ? new Survivors(left.found(), left.damaged(), voters) : left;
+        return all.refusal(cluster).orElseGet(() -> StepState.done(own.get().described(), left.losses()));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.ProbeResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Refuses to recover a cluster without members that still have a quorum: clients would use two clusters with different data.
+ *
+ * @param others the cluster, at the endpoints of the members that are left out
+ * @param names of those members
+ * @param quorum number of members that the old cluster needs
+ */
+record CheckLeftOut(RunningCluster others, Set<String> names, int quorum) implements CheckStep {
+
+    private static final Duration LIMIT = Duration.ofSeconds(5);
+
+    CheckLeftOut {
+        names = Set.copyOf(names);
+    }
+
+    @Override
+    public String title() {
+        return "check members that are left out";
+    }
+
+    @Override
+    public String target() {
+        return others.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        try (EtcdClient client = others.connect()) {
+            return judge(ClusterProbe.look(client, LIMIT), client);
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return unlessServing(List.of());
+        }
+    }
+
+    /** Members that refuse the login or the handshake may be serving others; silent ones count as gone. */
+    private StepState judge(ProbeResult found, EtcdClient client) {
+        if (found.refusal().filter(failure -> failure.refusal().isAboutLogin()).isPresent()) {
+            return unlessServing(names.stream().sorted().toList());
+        }
+        return switch (found) {
+            case ClusterState state -> unlessServing(serving(state));
+            case ProbeResult.Nothing nothing -> unlessListening(nothing.failedHandshakes(client));
+        };
+    }
+
+    private StepState unlessListening(List<Failure> refusals) {
+        return refusals.size() < quorum
+                ? unlessServing(List.of())
+                : StepState.blocked(
+                        "the members that are left out accept connections and may still serve: "
+                                + refusals.getFirst().what(),
+                        "fix the connection so that they can be asked, or stop them first");
+    }
+
+    private static StepState unlessServing(List<String> serving) {
+        return serving.isEmpty()
+                ? StepState.done("they do not serve")
+                : StepState.blocked(
+                        "%s still serve the cluster, although the recovery leaves their hosts out"
+                                .formatted(String.join(", ", serving)),
+                        "recover the cluster with them, or stop them first");
+    }
+
+    /** The names of the members if they are enough for a quorum. */
+    private List<String> serving(ClusterState state) {
+        List<String> healthy = state.members().stream()
+                .filter(member -> member.votes() && member.healthy())
+                .map(MemberState::name)
+                .filter(names::contains)
+                .toList();
+        return healthy.size() >= state.votes().needed() ? healthy : List.of();
+    }
+}

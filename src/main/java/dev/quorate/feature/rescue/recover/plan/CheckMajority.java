@@ -1,0 +1,65 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.MemberState;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Refuses to rebuild a member unless the others have a quorum without it, and all of them the same data: it gets a copy from
+ * whichever of them leads.
+ *
+ * @param others the cluster, at the endpoints of the other members
+ */
+record CheckMajority(String member, RunningCluster others) implements CheckStep {
+    /** Each member reads its whole database. */
+    private static final Duration TO_HASH = Duration.ofMinutes(2);
+
+    @Override
+    public String title() {
+        return "compare the other members";
+    }
+
+    @Override
+    public String target() {
+        return others.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        var patient = new EtcdSettings.Timeouts(others.settings().timeouts().dial(), TO_HASH);
+        try (EtcdClient client = others.clients().connect(others.settings().withTimeouts(patient))) {
+            ClusterState all = others.afterElection(client);
+            List<MemberState> voters = all.members().stream()
+                    .filter(each -> each.votes() && !each.name().equals(member))
+                    .toList();
+            return judge(
+                    MemberHashes.of(client, voters, TO_HASH),
+                    voters,
+                    all.votes().needed());
+        }
+    }
+
+    private StepState judge(MemberHashes found, List<MemberState> voters, int needed) {
+        if (needed == 1 && voters.stream().anyMatch(MemberState::healthy)) {
+            return StepState.done("the cluster has only one voting member");
+        }
+        if (found.differ()) {
+            return StepState.blocked(
+                    "the other members differ, too; " + found.text(voters),
+                    "run recover " + others.name()
+                            + " to see which member is wrong; if several are, stop etcd on their hosts first");
+        }
+        return found.hashes().size() < needed
+                ? StepState.blocked(
+                        "without %s, fewer than %d members report a hash of their data".formatted(member, needed),
+                        "run recover " + others.name() + " to see what to repair first")
+                : StepState.done(found.text(voters));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Refuses to go on, before any member is stopped, if the cluster is not lost or has served again since an interrupted
+ * recovery.
+ *
+ * @param file the snapshot of the surviving data, which an interrupted recovery may have made
+ * @param journal the file that makes this recovery continue the interrupted one
+ */
+record CheckSurvivors(SurvivorChoice choice, Path file, Path journal) implements CheckStep {
+
+    @Override
+    public String title() {
+        return "check surviving data";
+    }
+
+    @Override
+    public String target() {
+        return choice.cluster();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        Survivors survivors = choice.read();
+        Optional<StepState> refusal = Files.exists(file) ? outdated(survivors) : choice.refusal(survivors);
+        return refusal.orElseGet(StepState::done);
+    }
+
+    /** Members may have their new data already, which is of another cluster. */
+    private Optional<StepState> outdated(Survivors survivors) {
+        return SalvagedLog.with(file)
+                .filter(saved -> survivors.found().stream().anyMatch(member -> saved.isOutdatedBy(member.data())))
+                .map(_ -> StepState.blocked(
+                        "the cluster has served again since its data was saved in " + file,
+                        "to begin again with its present data, delete " + journal));
+    }
+}

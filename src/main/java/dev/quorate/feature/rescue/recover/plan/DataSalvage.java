@@ -1,0 +1,69 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.snapshot.DownloadedSnapshot;
+import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.format.datadir.LogEnd;
+import dev.quorate.format.datadir.MemberLog;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * Turns the data directory of a stopped member into a snapshot that has everything in its write-ahead log. All work is done
+ * on a copy on the same host.
+ *
+ * <p>A member does not know of its last entries whether they are committed, and {@code --force-new-cluster} drops those,
+ * although clients may have been told that they were written. So the copy's log gets a record that all of it is committed.
+ */
+record DataSalvage(Survivor survivor) {
+
+    static final Duration LIMIT = Duration.ofMinutes(30);
+    static final ShellScript COPY = ShellScript.file("copy-data", "copy the data directory");
+    private static final ShellScript APPEND =
+            new ShellScript("complete the log", "truncate -s \"$2\" -- \"$1\" && cat >>\"$1\"");
+    private static final ShellScript APPLY = ShellScript.file("apply-log", "apply the log to the copied data");
+
+    /** @throws OperatorException if etcd does not start with the copy, or does not apply its whole log */
+    VerifiedSnapshot saveTo(Path file) throws InterruptedException {
+        Node node = survivor.node();
+        Host host = node.host();
+        Path directory = StateDirectory.of(node, "survivor").getFirst().copied();
+        Path copy = directory.resolve("data").resolve("member");
+        host.run(COPY.changes(node.data(), node.logDirectory(), directory).within(LIMIT))
+                .orThrow();
+        commit(host, copy.resolve("wal"));
+        host.run(APPLY.changes(node.program().etcd(), directory, LIMIT.toSeconds())
+                        .within(LIMIT.plusMinutes(1)))
+                .orThrow();
+        VerifiedSnapshot snapshot =
+                DownloadedSnapshot.save(host, copy.resolve("snap").resolve("db"), file, this::requireAll);
+        host.files().delete(directory);
+        return snapshot;
+    }
+
+    /** Records in the survivor's log, or in a copy of it at {@code log}, that all its entries are committed and that it votes. */
+    void commit(Host host, Path log) throws InterruptedException {
+        MemberLog found = survivor.data().log();
+        LogEnd end = found.end();
+        host.run(APPEND.changes(log.resolve(end.file().getFileName()), end.position())
+                        .withInput(survivor.data().isLearner() ? found.commitOfAllAndPromotion() : found.commitOfAll()))
+                .orThrow();
+    }
+
+    /** Before 3.5, the database records only the index of the last write, and a log can end with other entries. */
+    private void requireAll(VerifiedSnapshot snapshot) {
+        long wanted = survivor.data().lastIndex();
+        if (snapshot.lastIndex() < wanted && survivor.node().program().version().atLeast(new EtcdVersion(3, 5, 0))) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "etcd applied the log only up to index %d of %d".formatted(snapshot.lastIndex(), wanted),
+                    "the data of %s was not changed; run it again"
+                            .formatted(survivor.node().name()));
+        }
+    }
+}

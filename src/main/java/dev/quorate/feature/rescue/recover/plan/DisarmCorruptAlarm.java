@@ -1,0 +1,49 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.time.Duration;
+import java.util.List;
+
+/** Disarms the alarm CORRUPT, with which etcd refuses all reads and writes. */
+record DisarmCorruptAlarm(RunningCluster cluster) implements Step {
+
+    private static final Duration ELECTION = Duration.ofSeconds(5);
+
+    @Override
+    public String title() {
+        return "disarm alarm CORRUPT";
+    }
+
+    @Override
+    public String target() {
+        return cluster.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            // Even listing alarms goes through raft. A request that is forwarded to a dead leader is never answered.
+            new Polling(cluster.patience().pause(), ELECTION, cluster.patience().interval())
+                    .until(() -> RunningCluster.isLed(client));
+            return raised(client).isEmpty() ? StepState.done() : StepState.needed("it stops reads and writes");
+        }
+    }
+
+    @Override
+    public void apply() {
+        try (EtcdClient client = cluster.connect()) {
+            raised(client).forEach(client.maintenance()::disarm);
+        }
+    }
+
+    private static List<Alarm> raised(EtcdClient client) {
+        return client.maintenance().alarms().alarms().stream()
+                .filter(alarm -> alarm.type() == Alarm.Type.CORRUPT)
+                .toList();
+    }
+}

@@ -1,0 +1,37 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+
+/**
+ * Finds programs on a host that use the cluster, such as a Kubernetes API server. They remember revisions and watches of the
+ * old cluster, and must be restarted.
+ */
+record FindClients(Node node, int port) implements CheckStep {
+
+    private static final ShellScript LOOK = ShellScript.file("cluster-clients", "look for programs that use etcd");
+
+    @Override
+    public String title() {
+        return "find clients";
+    }
+
+    @Override
+    public String target() {
+        return node.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        CommandResult found = node.host().run(LOOK.reads(port));
+        List<String> warnings = found.text()
+                .lines()
+                .map(name -> name + " uses the cluster from this host: restart it afterwards")
+                .toList();
+        return StepState.done("", warnings);
+    }
+}

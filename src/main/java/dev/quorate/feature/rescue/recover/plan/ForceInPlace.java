@@ -1,0 +1,83 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.host.CheckBinaries;
+import dev.quorate.change.step.member.StopMember;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.MemberSettings.State;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Continues a cluster that has lost its quorum on the original data of one member, as etcd's documentation does. The cluster keeps
+ * its ID and its revisions. {@link RejoinMembers} follows.
+ */
+record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) implements RecoveryOperation {
+    /** @throws OperatorException if systemd does not run the members, or {@code survivor} is left out */
+    ForceInPlace {
+        if (!cluster.spec().service().onHosts()
+                || !recovery.members(cluster.spec()).contains(survivor)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "--in-place needs a member that systemd runs and that --without does not name",
+                    "leave out --in-place");
+        }
+    }
+
+    @Override
+    public String name() {
+        return ForceNewCluster.NAME;
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext context) {
+        cluster.requireSameTls();
+        NodeLayout member = context.reached().stream()
+                .filter(layout -> layout.member().equals(survivor))
+                .findFirst()
+                .orElseGet(() -> context.layout(survivor, State.NEW));
+        List<Node> nodes = OperationContext.nodes(context.reached());
+        return List.of(
+                recovery.checkLeftOut(context),
+                Stage.of(new CheckBinaries(member.node())),
+                Stage.of(new CheckInPlace(
+                        context.spec().name(),
+                        member.node(),
+                        nodes,
+                        context.all().size())),
+                Stage.of(recovery.recordInPlace(context, survivor.name()).keep("record recovery", context)),
+                Stage.parallel(nodes, StopMember::new),
+                Stage.of(new ForceMember(
+                        member.node(), context.timestamp(), context.tools().patience())),
+                Stage.of(context.remember(List.of(survivor.name()))),
+                Stage.of(RejoinMembers.announce(context, survivor)));
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster known, PlanReport report) {
+        RevisionRecord.write(known.home(), 0);
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        String kept = preview.outcomes().stream()
+                .filter(outcome -> outcome.step() instanceof CheckInPlace)
+                .map(outcome -> outcome.before() instanceof StepState.Done done ? done.found() : "")
+                .collect(Collectors.joining());
+        return new Risk.Loss(
+                "%s becomes the only member: %s. Later writes, which only the lost members had, are lost. Then the others join it, and their old data is moved aside"
+                        .formatted(survivor.name(), kept),
+                cluster.spec().name());
+    }
+}

@@ -1,0 +1,125 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.node.LogReason;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.ServiceUnit;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.ConfigurationForm;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Makes a stopped member the only one of its cluster, by starting it once with {@code force-new-cluster}. If that option stayed,
+ * every restart would remove the other members again. So it is only in files below {@code /run}, which a reboot deletes, and the
+ * step is not done while systemd still has the drop-in.
+ *
+ * @param mark a timestamp, part of the name of the copy of its data
+ */
+record ForceMember(Node node, String mark, Polling patience) implements Step {
+    private static final String OPTION = "force-new-cluster";
+    private static final ShellScript START = ShellScript.file("start-once", "start the member with force-new-cluster");
+
+    @Override
+    public String title() {
+        return "start once with " + OPTION;
+    }
+
+    @Override
+    public String target() {
+        return node.name();
+    }
+
+    /** The last by name, so that it overrides other drop-ins. */
+    private Path dropIn() {
+        return Path.of("/run/systemd/system", node.service() + ".d", "zz-" + OPTION + ".conf");
+    }
+
+    /** With a configuration file, etcd ignores the flags and variables of the unit. */
+    private Path configuration() {
+        return Path.of("/run", node.service() + "-" + OPTION + ".yml");
+    }
+
+    private Path copy() throws InterruptedException {
+        return StateDirectory.of(node, mark).getFirst().parked();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        if (isAlone() && !hasRemains()) {
+            return StepState.done("it is the only member, and the drop-in is gone");
+        }
+        return StepState.needed(
+                "writes that only the other members have are lost",
+                List.of("copy its data to " + copy(), "start it with " + dropIn(), "delete that file and stop it"));
+    }
+
+    private boolean isAlone() throws InterruptedException {
+        return Survivors.look(node)
+                .flatMap(found -> found.data().database())
+                .filter(database -> database.cluster().members().size() == 1)
+                .isPresent();
+    }
+
+    private boolean hasRemains() throws InterruptedException {
+        String loaded = node.host()
+                .run(ShellCommand.reads("systemctl", "show", "-p", "DropInPaths", "--", node.service()))
+                .orThrow()
+                .text();
+        return loaded.contains(dropIn().toString())
+                || !node.host()
+                        .files()
+                        .stats(List.of(dropIn(), configuration()))
+                        .isEmpty();
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        Host host = node.host();
+        host.services().stop(node.service()); // systemd may be about to restart one that has died
+        host.run(DataSalvage.COPY
+                        .changes(node.data(), node.logDirectory(), copy())
+                        .within(DataSalvage.LIMIT))
+                .orThrow();
+        new DataSalvage(Survivors.look(node).orElseThrow()).commit(host, node.logDirectory());
+        start(host);
+        boolean alone = patience.until(this::isAlone);
+        host.services().stop(node.service());
+        host.files().delete(configuration());
+        if (!alone) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "it has not removed the other members: " + LogReason.of(node),
+                    "its data as it was is in " + copy());
+        }
+    }
+
+    private void start(Host host) throws InterruptedException {
+        NodeSettings forced = node.settings().with(Setting.ofFlag(OPTION).orElseThrow(), true);
+        host.files()
+                .write(
+                        configuration(),
+                        ConfigurationForm.YAML_FILE
+                                .render(forced, node.program().version())
+                                .getBytes(StandardCharsets.UTF_8),
+                        node.access(FileAccess.PRIVATE));
+        String text = "[Service]\nRestart=no\nExecStart=\nExecStart=%s --config-file %s\n"
+                .formatted(
+                        ServiceUnit.word(node.program().etcd().toString()),
+                        ServiceUnit.word(configuration().toString()));
+        host.run(START.changes(node.service(), dropIn())
+                        .withInput(text.getBytes(StandardCharsets.UTF_8))
+                        .within(DataSalvage.LIMIT))
+                .orThrow();
+    }
+}

@@ -1,0 +1,113 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.JoinedMembers;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.ClusterSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes a new cluster with the data of the surviving member that has most, after the quorum was lost for good. */
+final class ForceNewCluster implements RecoveryOperation {
+
+    static final String NAME = "recover force-new-cluster";
+
+    private final String cluster;
+    private final Recovery recovery;
+    private final Optional<String> from;
+    private Optional<Survivors> survivors = Optional.empty();
+    private Optional<SalvageData> salvage = Optional.empty();
+
+    /**
+     * @param cluster its name
+     * @param from the member whose data is used, whatever the others have
+     */
+    ForceNewCluster(String cluster, Recovery recovery, Optional<String> from) {
+        this.cluster = cluster;
+        this.recovery = recovery;
+        this.from = from;
+    }
+
+    /** The words that say which data is used. */
+    static String subject(Optional<String> from) {
+        return NAME + from.map(member -> " --from " + member).orElse("");
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Recovery recovery() {
+        return recovery;
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext context) {
+        RecoveryRecord record = recovery.record(context, subject(from), Optional.empty(), from);
+        RestoreStages stages = new RestoreStages(context, recovery.options(), record);
+        Path file = context.home().directory().resolve("snapshots").resolve("survivor-" + record.mark() + ".db");
+        int voters = voters(context.home(), context.spec());
+        SurvivorChoice choice = new SurvivorChoice(cluster, stages.nodes(), voters, from);
+        SalvageData step = new SalvageData(choice, file, this::found);
+        salvage = Optional.of(step);
+        Path journal = RecoveryRecord.file(context.home());
+        Stage check = Stage.of(new CheckSurvivors(choice, file, journal));
+        return Stage.sequence(
+                List.of(recovery.checkLeftOut(context), check.onlyIf(!record.verified())),
+                stages.all(List.of(stages.stopMembers(), Stage.of(step)), file, recovery.bump()));
+    }
+
+    private static int voters(ClusterHome home, ClusterSpec spec) {
+        return Math.max(JoinedMembers.of(home).names().size(), spec.members().size());
+    }
+
+    /** @throws OperatorException if the data that the operator has agreed to use can no longer be used */
+    private void found(Survivors left) {
+        if (survivors.filter(left::haveLessThan).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR, "the data that was to be used is damaged or gone since the plan was shown");
+        }
+        survivors = Optional.of(left);
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Loss(
+                "%s; the old data is moved aside on each host"
+                        .formatted(survivors
+                                .filter(left -> !left.found().isEmpty())
+                                .map(this::loss)
+                                .orElse("an interrupted recovery of " + cluster + " continues")),
+                cluster);
+    }
+
+    /** What is kept, and what may be lost: nobody can know what only the lost members had. */
+    private String loss(Survivors left) {
+        Survivor best = left.found().getFirst();
+        List<String> losses = new ArrayList<>();
+        // A chosen member may still serve, and its position would change the plan's hash with every write.
+        String lost = from.isPresent()
+                ? ". Writes that only the other members have are lost"
+                : ": " + best.described() + ". Later writes, which only the lost members had, are lost";
+        losses.add("%s becomes a new cluster with the data of %s%s"
+                .formatted(cluster, best.node().name(), lost));
+        losses.addAll(left.losses());
+        return String.join("; ", losses);
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster known, PlanReport report) {
+        recovery.end(line, known, salvage.orElseThrow().salvaged());
+    }
+}

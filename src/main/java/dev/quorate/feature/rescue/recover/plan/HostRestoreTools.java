@@ -1,0 +1,62 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.snapshot.RestoreTool;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the program that restores snapshots on a host, and copies it there if it is missing. It must be of the minor version
+ * that the member runs, because the files of a member differ between versions.
+ */
+record HostRestoreTools(EtcdBinaries binaries) {
+
+    private static final List<Path> USUAL = List.of(Path.of("/usr/local/bin"), Path.of("/usr/bin"));
+
+    /** @param free a directory on the host that the program may be copied to */
+    RestoreTool on(Node node, Path free) throws InterruptedException {
+        EtcdVersion version = node.program().version();
+        Optional<RestoreTool> installed = in(node.host(), node.program().etcd().resolveSibling(""), version);
+        for (Path directory : USUAL) {
+            installed = installed.isPresent() ? installed : in(node.host(), directory, version);
+        }
+        return installed.isPresent() ? installed.get() : copied(node.host(), version, free);
+    }
+
+    private static Optional<RestoreTool> in(Host host, Path directory, EtcdVersion version)
+            throws InterruptedException {
+        return RestoreTool.in(directory, host).filter(tool -> fits(tool, version));
+    }
+
+    /** A tool must raise revisions if those on the other hosts do: members with different revisions would be corrupt. */
+    private static boolean fits(RestoreTool tool, EtcdVersion version) {
+        return tool.version().minorVersion().equals(version.minorVersion())
+                && tool.bumps() == new RestoreTool(tool.path(), version).bumps();
+    }
+
+    private RestoreTool copied(Host host, EtcdVersion version, Path free) throws InterruptedException {
+        Path program = program(version, host.facts().releaseArchitecture());
+        host.files().upload(program, free.resolve(program.getFileName()), FileAccess.PROGRAM);
+        return in(host, free, version)
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.ERROR,
+                        "%s does not run in %s".formatted(program.getFileName(), free),
+                        "install %s %s on the host".formatted(program.getFileName(), version)));
+    }
+
+    /** The program on the operator's machine. Hosts wait for each other here, so that it is fetched only once. */
+    private synchronized Path program(EtcdVersion version, String architecture) throws InterruptedException {
+        Path program = binaries.place(version, architecture).resolve(RestoreTool.nameIn(version));
+        if (!program.toFile().exists()) {
+            binaries.fetch(version, architecture);
+        }
+        return program;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.runner.MemberChanges;
+import dev.quorate.change.stages.ReplaceMember;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.util.List;
+
+/** {@code recover member}. */
+public record RebuildCommands(MemberChanges changes) implements CommandGroup {
+    private static final String NAME = "recover member";
+    private static final Argument<String> MEMBER = Argument.required(
+            "member",
+            ValueTypes.TEXT.named("member").completing(CompletionKind.HOST),
+            "the member whose data is wrong");
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(CommandSpec.named(NAME, "Rebuilds a corrupt member from the majority")
+                .group("Recovery")
+                .longRunning()
+                .details("""
+    For a member whose data is damaged, differs, or belongs to another cluster. Checks that the others have a \
+    quorum and the same data, stops the member, disarms the alarm CORRUPT, and then does what member replace does. \
+    The old data is moved aside.
+    If the command is interrupted, run it again.
+      recover member etcd2\
+    """)
+                .effect(Effect.DESTROYS)
+                .changes(changes.choice()::target)
+                .arguments(MEMBER, ClusterChoice.NAME)
+                .flags(
+                        ClusterChoice.FILE,
+                        PassphraseFlags.FILE,
+                        PassphraseFlags.ENVIRONMENT,
+                        SudoFlags.FILE,
+                        SudoFlags.ENVIRONMENT,
+                        PlanHash.APPROVE)
+                .runs(this::rebuild));
+    }
+
+    private void rebuild(Invocation line) throws Exception {
+        KnownCluster cluster = changes.choice().cluster(line);
+        NodeSpec member = cluster.member(line.get(MEMBER));
+        var replacement = new ReplaceMember(NAME, member, member, changes.options(line), changes.snapshots());
+        changes.operations().get().run(line, cluster, new RebuildMember(replacement));
+    }
+}

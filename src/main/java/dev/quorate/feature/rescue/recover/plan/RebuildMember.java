@@ -1,0 +1,74 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.change.home.JoinedMembers;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.ReplaceMember;
+import dev.quorate.change.step.member.MoveLeader;
+import dev.quorate.change.step.member.StopMember;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.MemberSettings.State;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Replaces the data of a member by that of the majority. Unlike a plain replacement, it proves first that the others agree, and
+ * stops the member at once, because clients can read wrong data from it.
+ */
+record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
+    @Override
+    public String name() {
+        return replacement.name();
+    }
+
+    private String member() {
+        return replacement.member().name();
+    }
+
+    @Override
+    public boolean needs(NodeSpec host, KnownCluster cluster) {
+        return replacement.needs(host, cluster);
+    }
+
+    @Override
+    public Optional<Step> check(NodeLayout layout, Set<String> unreachable) {
+        return replacement.check(layout, unreachable);
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        boolean hasOldData = JoinedMembers.of(cluster.home()).has(member());
+        return Stage.sequence(hasOldData ? isolate(cluster) : List.of(), replacement.stages(cluster));
+    }
+
+    private List<Stage> isolate(OperationContext cluster) {
+        RunningCluster others = cluster.etcd(cluster.currentBut(member()));
+        return List.of(
+                Stage.of(new CheckMajority(member(), others)),
+                Stage.of(new MoveLeader(member(), others)),
+                Stage.of(new StopMember(
+                        cluster.layout(replacement.member(), State.NEW).node())),
+                Stage.of(new DisarmCorruptAlarm(others)));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return replacement.risk(preview);
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        line.note(
+                "%1$s has the data of the majority, of which nothing was lost; writes that only %1$s had are lost to the cluster, and moved aside on its host"
+                        .formatted(member()));
+    }
+}

@@ -1,0 +1,70 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClientSettings;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.RootCertificate;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.TlsMode;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Lets the operator log in again after the password of root was lost. It needs no host and restarts nothing.
+ *
+ * @param password asks for the new one
+ */
+record RecoverAuthentication(Supplier<String> password, PassphraseSource passphrases) implements ClusterOperation {
+    @Override
+    public String name() {
+        return "recover auth";
+    }
+
+    @Override
+    public List<NodeSpec> hosts(ClusterSpec cluster) {
+        return List.of();
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        if (cluster.spec().tls().clients() != TlsMode.MUTUAL) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the members of %s verify no client certificates, so none can replace the password"
+                            .formatted(cluster.spec().name()),
+                    "'runbook locked-out' shows how to let one member accept a certificate for a moment");
+        }
+        // Without the login of the session, which would ask for the lost password.
+        EtcdSettings settings = ClientSettings.of(cluster.spec(), cluster.home(), cluster.pki(), cluster.saved());
+        var running = new RunningCluster(
+                cluster.spec().name(),
+                cluster.tools().clients(),
+                settings,
+                cluster.tools().patience());
+        var root = new RootCertificate(
+                cluster.pki(), passphrases, cluster.home().directory().resolve("recover-auth.pem"));
+        return List.of(Stage.of(new SetRootPassword(running, root, password)));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption(
+                "root gets a new password: programs that log in with the old one will be refused; no data is lost");
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        line.note("no data was lost, and other users are unchanged; log in: set user root");
+    }
+}

@@ -1,0 +1,250 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.change.node.HostNeeds.Room;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.change.step.host.CheckHost;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.plan.Obstacles;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberUrls;
+import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What all recoveries have in common: which members take part, how they are told apart, and how long they take. */
+final class Recovery {
+
+    private static final long MEGABYTE = 1_000_000;
+
+    /** For the restored write-ahead log: etcd allocates its files in advance. */
+    private static final int MEGABYTES_OF_LOG = 256;
+
+    private final PlanOptions options;
+    private final long bump;
+    private final String token;
+    private final Set<String> without;
+    private final Clock clock;
+    private Optional<Instant> begun = Optional.empty();
+    /** Of the interrupted recovery that this one continues. */
+    private Optional<RecoveryPhase> continued = Optional.empty();
+
+    /**
+     * @param bump amount to add to the newest revision
+     * @param token for the new cluster
+     * @param without names of members whose hosts are gone
+     */
+    Recovery(PlanOptions options, long bump, String token, Set<String> without, Clock clock) {
+        this.options = options;
+        this.bump = bump;
+        this.token = token;
+        this.without = Set.copyOf(without);
+        this.clock = clock;
+    }
+
+    PlanOptions options() {
+        return options;
+    }
+
+    long bump() {
+        return bump;
+    }
+
+    /**
+     * The members of the new cluster.
+     *
+     * @throws OperatorException if all are left out
+     */
+    List<NodeSpec> members(ClusterSpec spec) {
+        List<NodeSpec> members = spec.members().stream()
+                .filter(member -> !without.contains(member.name()))
+                .toList();
+        if (members.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "--without leaves out every member of " + spec.name(),
+                    "name only members whose hosts are gone; to use other hosts, change the cluster file");
+        }
+        return members;
+    }
+
+    /** The record of an interrupted recovery of the same {@code subject}, or a new one. */
+    RecoveryRecord record(OperationContext context, String subject, Optional<Path> snapshot, Optional<String> from) {
+        RecoveryRecord fresh = fresh(
+                context.spec(),
+                subject,
+                context.timestamp(),
+                new RecoveryRequest(snapshot, from, Optional.empty(), bump, without));
+        RecoveryRecord found = RecoveryRecord.of(context.home(), fresh);
+        continued = Optional.of(found)
+                .filter(record -> !record.equals(fresh))
+                .map(record -> phase(record, context))
+                .filter(phase -> phase != RecoveryPhase.OBSOLETE);
+        return continues() ? found : fresh;
+    }
+
+    /** The record of a recovery on the original data of {@code survivor}. It only tells {@code recover} which line continues it. */
+    RecoveryRecord recordInPlace(OperationContext context, String survivor) {
+        var request = new RecoveryRequest(Optional.empty(), Optional.empty(), Optional.of(survivor), bump, without);
+        return RecoveryRecord.of(context.home(), fresh(context.spec(), request.line(), context.timestamp(), request));
+    }
+
+    private static RecoveryPhase phase(RecoveryRecord interrupted, OperationContext context) {
+        try {
+            return RecoveryPhase.of(interrupted, OperationContext.nodes(context.reached()));
+        } catch (InterruptedException e) {
+            throw new OperatorException(Failure.INTERRUPTION, e);
+        }
+    }
+
+    /** Whether an interrupted recovery of the same {@code subject} is on record. Only the hosts tell whether it can be continued. */
+    boolean isOnRecord(KnownCluster cluster, String subject) {
+        return RecoveryRecord.read(cluster.home())
+                .filter(found -> found.isValidAt(clock.instant()))
+                .filter(found -> found.subject().equals(subject + " " + commonTo(cluster.spec())))
+                .isPresent();
+    }
+
+    /** Whether {@link #record} has returned that of an interrupted recovery. */
+    boolean continues() {
+        return continued.isPresent();
+    }
+
+    /** Whether the interrupted recovery has given all members their new data, so that none is replaced now. */
+    boolean hasReplacedAll() {
+        return continued.equals(Optional.of(RecoveryPhase.STARTING)) || servedBefore();
+    }
+
+    private boolean servedBefore() {
+        return continued.equals(Optional.of(RecoveryPhase.VERIFIED));
+    }
+
+    private RecoveryRecord fresh(ClusterSpec spec, String subject, String mark, RecoveryRequest request) {
+        return new RecoveryRecord(clock.instant(), subject + " " + commonTo(spec), mark, token, false, request);
+    }
+
+    /**
+     * What the restored data of all members must have in common: their URLs and the amount added to the revision. If it has
+     * changed since an interruption, data that is already restored does not fit.
+     */
+    String commonTo(ClusterSpec spec) {
+        return new MemberUrls(spec.withMembers(members(spec))).initialCluster() + " +" + bump;
+    }
+
+    /** Checks that members do not still serve on hosts that it leaves out. Without a client certificate, all would seem down. */
+    Stage checkLeftOut(OperationContext context) {
+        context.requireClientCertificate();
+        List<NodeLayout> leftOut = context.all().stream()
+                .filter(layout -> without.contains(layout.member().name()) || hasOtherHost(layout))
+                .toList();
+        Set<String> names =
+                leftOut.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
+        return Stage.of(new CheckLeftOut(
+                        atOldHosts(context, leftOut),
+                        names,
+                        new Quorum(context.all().size(), 0).needed()))
+                .onlyIf(!leftOut.isEmpty());
+    }
+
+    /** Not at the new hosts, where the members of an interrupted recovery may serve. */
+    private static RunningCluster atOldHosts(OperationContext context, List<NodeLayout> members) {
+        List<Endpoint> endpoints = members.stream()
+                .flatMap(member -> hasOtherHost(member)
+                        ? member.move().orElseThrow().formerClientUrls().stream()
+                                .map(Endpoint::new)
+                        : context.settings(List.of(member)).endpoints().stream()
+                                .filter(endpoint -> member.member().isAt(endpoint.host())))
+                .toList();
+        RunningCluster all = context.etcd(members);
+        return new RunningCluster(all.name(), all.clients(), all.settings().withEndpoints(endpoints), all.patience());
+    }
+
+    private static boolean hasOtherHost(NodeLayout member) {
+        return member.move().filter(move -> !move.formerHosts().isEmpty()).isPresent();
+    }
+
+    /** Checks that a host can run its member, and has room for {@code size} bytes of data twice. */
+    Step check(NodeLayout member, Set<String> unreachable, long size) {
+        int needed = (int) (2 * size / MEGABYTE) + MEGABYTES_OF_LOG;
+        Room room = new Room(member.node().dataDirectory(), needed, false);
+        return new CheckHost(
+                member.withoutData().node(),
+                member.needs()
+                        .whateverData()
+                        .withoutPortsOf(unreachable)
+                        .withoutPortsOf(without)
+                        .withRoom(room));
+    }
+
+    /** Adds what to do if a host does not come back. */
+    OperatorException explained(OperatorException failure) {
+        Failure found = failure.failure();
+        if (found.exitCode() != Obstacles.UNSEEN) {
+            return failure;
+        }
+        String hint =
+                Optional.ofNullable(found.hint()).map(first -> first + "; ").orElse("")
+                        + "if a host is gone for good, leave its member out: --without NAME";
+        return new OperatorException(found.withHint(hint), failure);
+    }
+
+    /** A recovery of several operations begins with the first. */
+    void begin() {
+        begun = Optional.of(begun.orElseGet(clock::instant));
+    }
+
+    /** Records that the hosts match the cluster file, and tells the operator what is left to do. */
+    void end(Invocation line, KnownCluster cluster, VerifiedSnapshot data) {
+        cluster.recordApplied();
+        RevisionRecord.write(cluster.home(), data.revision());
+        line.note(servedBefore() ? outcomeBefore(cluster, data) : outcome(cluster, data));
+        new ClientAdvice(data).lines().forEach(line::note);
+        noteLeftOut(line, cluster);
+        RecoveryRecord.delete(cluster.home());
+    }
+
+    void noteLeftOut(Invocation line, KnownCluster cluster) {
+        without.stream()
+                .sorted()
+                .map(name -> "%1$s is left out: 'member replace %1$s %2$s' adds it again, with --host on another host"
+                        .formatted(name, cluster.spec().name()))
+                .forEach(line::note);
+    }
+
+    private String outcome(KnownCluster cluster, VerifiedSnapshot data) {
+        return "%s, with the data up to revision %d of the old cluster; later writes are lost"
+                .formatted(servesAgain(cluster), data.revision());
+    }
+
+    /** {@code prod serves again after 12 s}, counted from the confirmation. */
+    String servesAgain(KnownCluster cluster) {
+        return "%s serves again after %d s"
+                .formatted(
+                        cluster.spec().name(),
+                        Duration.between(begun.orElseThrow(), clock.instant()).toSeconds());
+    }
+
+    /** Nothing was restored now, which the operator may have expected. */
+    private static String outcomeBefore(KnownCluster cluster, VerifiedSnapshot data) {
+        return "%s was recovered by an earlier run, with the data up to revision %d of the old cluster; to recover it once more, run the command again"
+                .formatted(cluster.spec().name(), data.revision());
+    }
+}

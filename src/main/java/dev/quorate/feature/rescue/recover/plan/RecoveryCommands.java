@@ -1,0 +1,242 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.operation.RandomToken;
+import dev.quorate.change.operation.RootCertificate;
+import dev.quorate.change.snapshot.SnapshotFolder;
+import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.passphrase.NewPasswordFlags;
+import dev.quorate.session.passphrase.PassphraseFlags;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** {@code recover restore}, {@code recover force-new-cluster} and {@code recover auth}. */
+final class RecoveryCommands implements CommandGroup {
+
+    private static final Argument<String> SNAPSHOT = Argument.required(
+            "snapshot", ValueTypes.FILE.completing(CompletionKind.SNAPSHOT), "a file that snapshot save wrote");
+    private static final Flag<Long> BUMP = Flag.value(
+            "bump-revision",
+            ValueType.of("int", RecoveryCommands::bump),
+            RecoveryRequest.DEFAULT_BUMP,
+            "amount to add to the newest revision, so that clients notice that the data was replaced; 0 for none");
+
+    private static final Flag<List<String>> WITHOUT = Flag.repeated(
+            "without",
+            ValueTypes.TEXT.named("member").completing(CompletionKind.HOST),
+            "leaves out a member whose host is gone");
+
+    private static final Flag<List<String>> HOST = Flag.repeated(
+            "host",
+            ValueTypes.TEXT.named("member=address").completing(CompletionKind.HOST),
+            "puts a member whose host is gone on a new host; the cluster file follows");
+
+    private static final Flag<Optional<String>> FROM = Flag.optional(
+            "from",
+            ValueTypes.TEXT.named("member").completing(CompletionKind.HOST),
+            "uses the data of this member, even if the others have a quorum, as after they started empty");
+
+    private static final Flag<Optional<String>> IN_PLACE = Flag.optional(
+            "in-place",
+            ValueTypes.TEXT.named("member").completing(CompletionKind.HOST),
+            "starts this member once with etcd's force-new-cluster on its original data, then adds the others as learners; the cluster keeps its ID and revisions. Refused for releases in which that is unsafe");
+
+    private static final String AUTH = """
+    Logs in as root with a temporary certificate of the cluster's CA, sets the password that you type, and tries it. \
+    No member is restarted, no data is lost, and authentication stays enabled.
+      recover auth
+      recover auth prod --new-password-file root.txt --yes\
+    """;
+
+    private final SharedServices shared;
+    private final ClusterChoice choice;
+
+    RecoveryCommands(SharedServices shared) {
+        this.shared = shared;
+        this.choice = new ClusterChoice(shared.home(), shared.sessions());
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                command("recover restore", "Rebuilds a cluster from a snapshot")
+                        .details("""
+                            Verifies the snapshot and restores it on every host of the cluster file, next to the old data. Then all \
+                            members are stopped, the old data is moved aside, and they start together as a new cluster with the data \
+                            of the snapshot. Hosts that lost their programs, certificates or units get them again.
+
+                            Old data is never deleted. If the command is interrupted, run it again.
+
+                              recover restore backup.db
+                              recover restore backup.db prod --host etcd1=10.0.1.1 --without etcd3\
+                            """)
+                        .arguments(SNAPSHOT, ClusterChoice.NAME)
+                        .runs(this::restore),
+                command("recover force-new-cluster", "Rebuilds a cluster from a surviving member")
+                        .details("""
+                            For a cluster that has lost its quorum for good. Uses the surviving member that has the most data, and \
+                            first shows what may be lost. Copies its data, lets etcd apply the whole write-ahead log to the copy, and \
+                            starts all members as a new cluster with the result.
+
+                            Old data is never changed or deleted. If the command is interrupted, run it again. Members whose hosts \
+                            are gone are left out with --without.
+
+                              recover force-new-cluster
+                              recover force-new-cluster prod --without etcd2 --without etcd3\
+                            """)
+                        .arguments(ClusterChoice.NAME)
+                        .flags(FROM, IN_PLACE)
+                        .runs(this::forceNewCluster),
+                authentication());
+    }
+
+    private CommandSpec authentication() {
+        return common("recover auth", "Sets a new password for root if nobody can log in")
+                .details(AUTH)
+                .effect(Effect.DISRUPTS)
+                .arguments(ClusterChoice.NAME)
+                .flags(NewPasswordFlags.FILE, NewPasswordFlags.ENVIRONMENT)
+                .flags(PlanHash.APPROVE)
+                .runs(this::setPassword);
+    }
+
+    private CommandSpec.Builder command(String words, String summary) {
+        return common(words, summary)
+                .effect(Effect.DESTROYS)
+                .flags(WITHOUT, HOST, BUMP, SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
+    }
+
+    private CommandSpec.Builder common(String words, String summary) {
+        return CommandSpec.named(words, summary)
+                .group("Recovery")
+                .longRunning()
+                .changes(choice::target)
+                .flags(ClusterChoice.FILE, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT);
+    }
+
+    private void setPassword(Invocation line) throws Exception {
+        Supplier<String> password = () -> shared.passphrases().newPassword(line, RootCertificate.USER);
+        shared.operations()
+                .run(
+                        line,
+                        choice.cluster(line),
+                        new RecoverAuthentication(password, shared.passphrases().once(line)));
+    }
+
+    private void restore(Invocation line) throws Exception {
+        KnownCluster cluster = onNewHosts(line);
+        Recovery recovery = recovery(line, cluster);
+        var folder = new SnapshotFolder(shared.home(), shared.sessions(), shared.clock());
+        VerifiedSnapshot snapshot = VerifiedSnapshot.of(Path.of(folder.resolved(line.get(SNAPSHOT))));
+        run(line, cluster, new RestoreCluster(cluster, snapshot, recovery));
+    }
+
+    private void forceNewCluster(Invocation line) throws Exception {
+        KnownCluster cluster = onNewHosts(line);
+        Optional<String> from = source(line, cluster);
+        Optional<NodeSpec> survivor = line.get(IN_PLACE).map(cluster::member);
+        if (survivor.isPresent()) {
+            forceInPlace(line, cluster, survivor.get());
+            return;
+        }
+        run(line, cluster, new ForceNewCluster(cluster.spec().name(), recovery(line, cluster), from));
+    }
+
+    private static Optional<String> source(Invocation line, KnownCluster cluster) {
+        Optional<String> from = line.get(FROM).map(cluster::member).map(NodeSpec::name);
+        if (from.isPresent() && line.given(IN_PLACE)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "--from and --in-place exclude each other", "use one of them");
+        }
+        if (from.filter(line.get(WITHOUT)::contains).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--without leaves out " + from.get() + ", whose data is to be used",
+                    "remove it from --without");
+        }
+        return from;
+    }
+
+    private void forceInPlace(Invocation line, KnownCluster cluster, NodeSpec survivor) throws Exception {
+        Recovery recovery = recovery(line, cluster);
+        boolean resumed = RejoinMembers.isDue(cluster, survivor, recovery, () -> isHealthy(cluster));
+        if (!resumed) {
+            shared.operations().run(line, cluster, new ForceInPlace(cluster, survivor, recovery));
+            if (line.dryRun()) {
+                line.note("then the other members join as learners");
+                return;
+            }
+        }
+        boolean approved = line.given(PlanHash.APPROVE); // the hash was that of the first plan
+        run(line, cluster, new RejoinMembers(survivor, recovery, resumed || (line.assumeYes() && !approved)));
+    }
+
+    private boolean isHealthy(KnownCluster cluster) throws InterruptedException {
+        try (EtcdClient client = shared.clients().connect(shared.operations().connection(cluster))) {
+            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                    && state.members().stream().allMatch(MemberState::healthy);
+        }
+    }
+
+    /** Afterwards the saved connection follows members that have new URLs. */
+    private void run(Invocation line, KnownCluster cluster, ClusterOperation recovery) throws Exception {
+        boolean moves = cluster.hasNewAddresses() || cluster.changesTls();
+        shared.operations().run(line, cluster, recovery);
+        if (moves && !line.dryRun()) {
+            shared.clusterContexts()
+                    .update(cluster.spec().name(), shared.operations().connection(cluster));
+        }
+    }
+
+    private KnownCluster onNewHosts(Invocation line) {
+        KnownCluster cluster = choice.cluster(line);
+        for (String word : line.get(HOST)) {
+            NodeSpec member = NodeSpec.parse(word);
+            cluster = cluster.with(text -> text.withAddress(member.name(), member.address()));
+        }
+        return cluster;
+    }
+
+    private Recovery recovery(Invocation line, KnownCluster cluster) {
+        List<String> without = line.get(WITHOUT);
+        Set<String> gone = without.isEmpty() ? Set.of() : cluster.members(without);
+        PlanOptions options = new PlanOptions(true, true, shared.passphrases().once(line));
+        return new Recovery(options, line.get(BUMP), RandomToken.next(), gone, shared.clock());
+    }
+
+    /** The upper limit leaves room for the revisions of the snapshot and for later ones. */
+    private static long bump(String word) throws BadValueException {
+        long amount = ValueTypes.INT64.parse(word);
+        if (amount < 0 || amount > Long.MAX_VALUE / 2) {
+            throw new BadValueException("must be from 0 to " + Long.MAX_VALUE / 2);
+        }
+        return amount;
+    }
+}

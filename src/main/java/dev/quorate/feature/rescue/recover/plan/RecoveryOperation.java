@@ -1,0 +1,44 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** An operation that gives the members of a {@link Recovery} other data. */
+interface RecoveryOperation extends ClusterOperation {
+
+    Recovery recovery();
+
+    /** The bytes of data that each host needs room for; 0 if that is not known in advance. */
+    default long size() {
+        return 0;
+    }
+
+    @Override
+    default List<NodeSpec> hosts(ClusterSpec spec) {
+        return recovery().members(spec);
+    }
+
+    @Override
+    default Optional<Step> check(NodeLayout member, Set<String> unreachable) {
+        return Optional.of(recovery().check(member, unreachable, size()));
+    }
+
+    @Override
+    default OperatorException explained(OperatorException failure) {
+        return recovery().explained(failure);
+    }
+
+    @Override
+    default void begin(KnownCluster cluster) {
+        cluster.keep();
+        recovery().begin();
+    }
+}

@@ -1,0 +1,19 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.feature.Feature;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.CommandGroup;
+import java.util.List;
+
+/** Commands that repair a member, certificates or a lost cluster. */
+public record RecoveryPlansFeature(SharedServices shared, SnapshotTaker snapshots) implements Feature {
+
+    @Override
+    public List<CommandGroup> commands() {
+        return List.of(
+                new RebuildCommands(shared.memberChanges(snapshots)),
+                new RecoveryCommands(shared),
+                new CertificateRecoveryCommands(shared));
+    }
+}

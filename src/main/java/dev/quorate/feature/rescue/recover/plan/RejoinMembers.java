@@ -1,0 +1,100 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.JoinedMembers;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.change.step.member.StartMember;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Starts the member that {@link ForceInPlace} has made the only one, and adds the others again as learners.
+ *
+ * @param asks false if the operator has just agreed to the whole recovery
+ */
+record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) implements ClusterOperation {
+
+    private static Path journal(ClusterHome home, NodeSpec survivor) {
+        return RecoveryRecord.file(home).resolveSibling("rejoining-" + survivor.name());
+    }
+
+    /** Records that only this operation is left of the recovery. */
+    static Step announce(OperationContext context, NodeSpec survivor) {
+        return new KeepRecord(
+                context.tools().here(),
+                "record new cluster",
+                journal(context.home(), survivor),
+                Optional.of(context.timestamp() + "\n"));
+    }
+
+    /**
+     * Whether an interrupted recovery has come as far as this operation.
+     *
+     * @param healthy whether all members serve. If they have all joined and do not, the quorum has been lost once more
+     */
+    static boolean isDue(KnownCluster cluster, NodeSpec survivor, Recovery recovery, Polling.Condition healthy)
+            throws InterruptedException {
+        JoinedMembers joined = JoinedMembers.of(cluster.home());
+        return Files.exists(journal(cluster.home(), survivor))
+                && (recovery.members(cluster.spec()).stream().anyMatch(member -> !joined.has(member.name()))
+                        || healthy.holds());
+    }
+
+    @Override
+    public String name() {
+        return ForceNewCluster.NAME;
+    }
+
+    @Override
+    public List<NodeSpec> hosts(ClusterSpec spec) {
+        return recovery.members(spec);
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext context) {
+        return Stage.sequence(
+                List.of(
+                        Stage.parallel(context.current(), member -> new StartMember(member.node())),
+                        Stage.of(context.awaitHealthy())),
+                new ClusterUp(recovery.options()).plan(context));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption(survivor.name() + " starts, and the others join it; their old data is moved aside");
+    }
+
+    @Override
+    public void begin(KnownCluster cluster) {
+        recovery.begin();
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        cluster.recordApplied();
+        line.note("%s, with the data of %s; writes that only the others had are lost"
+                .formatted(recovery.servesAgain(cluster), survivor.name()));
+        recovery.noteLeftOut(line, cluster);
+        RecoveryRecord.delete(cluster.home());
+        RecoveryRecord.delete(journal(cluster.home(), survivor));
+    }
+
+    @Override
+    public boolean isAgreed() {
+        return !asks;
+    }
+}

@@ -1,0 +1,52 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Moves the old data of a stopped member aside, and its restored data into the place of the old. */
+final class ReplaceData implements Step {
+
+    static final String TITLE = "replace data";
+
+    private final StagedData data;
+    private List<Path> parked = List.of();
+
+    ReplaceData(StagedData data) {
+        this.data = data;
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return data.node().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        return switch (data.progress()) {
+            case REPLACED -> StepState.done("has its new data");
+            case NOTHING -> StepState.unknownUntil(RestoreData.TITLE, data.changes());
+            case RESTORED ->
+                data.node().status().inactive()
+                        ? StepState.needed("the new data is ready", data.changes())
+                        : StepState.unknownUntil("stop member", data.changes());
+        };
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        data.replace();
+        parked = data.parked();
+    }
+
+    @Override
+    public List<String> notes() {
+        return parked.stream().map(path -> "the old data is in " + path).toList();
+    }
+}

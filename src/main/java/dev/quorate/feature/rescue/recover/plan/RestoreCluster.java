@@ -1,0 +1,87 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Makes a new cluster with the data of a snapshot. */
+record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery recovery) implements RecoveryOperation {
+    static final String NAME = "recover restore";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    /** The path is encoded, because it may have line breaks. */
+    String subject() {
+        return "%s %s %d"
+                .formatted(name(), snapshot.file().toAbsolutePath().normalize().toUri(), snapshot.revision());
+    }
+
+    /** The size of the data to restore. An interrupted recovery has used the room for it already; if it begins again, the plan checks the room. */
+    @Override
+    public long size() {
+        return recovery.isOnRecord(cluster, subject()) ? 0 : snapshot.size();
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext context) {
+        requireReadableBy(context.spec().etcd().version());
+        RecoveryRecord record =
+                recovery.record(context, subject(), Optional.of(snapshot.file().toAbsolutePath()), Optional.empty());
+        RestoreStages stages = new RestoreStages(context, recovery.options(), record);
+        boolean beginsAgain = recovery.isOnRecord(cluster, subject()) && !recovery.continues();
+        Stage checkRoom =
+                Stage.parallel(context.reached(), member -> recovery.check(member, Set.of(), snapshot.size()));
+        return Stage.sequence(
+                List.of(checkRoom.onlyIf(beginsAgain), recovery.checkLeftOut(context)),
+                stages.all(List.of(), snapshot.file(), recovery.bump()));
+    }
+
+    /** @throws OperatorException if the snapshot is from a newer minor version: etcd {@code version} would not start with it */
+    void requireReadableBy(EtcdVersion version) {
+        snapshot.version()
+                .filter(from -> !version.atLeast(new EtcdVersion(from.major(), from.minor(), 0)))
+                .ifPresent(from -> {
+                    throw OperatorException.of(
+                            ExitCode.INVALID_INPUT,
+                            "the snapshot is from etcd %s, and %s runs %s, which cannot read it"
+                                    .formatted(
+                                            from.minorVersion(), cluster.spec().name(), version),
+                            "set the version in the cluster file to a release of " + from.minorVersion());
+                });
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        String name = cluster.spec().name();
+        if (recovery.hasReplacedAll()) {
+            return new Risk.Loss("an interrupted recovery of " + name + " continues; no data is replaced again", name);
+        }
+        return new Risk.Loss(
+                "all data of %s is replaced by that of %s, revision %d, saved %s; later writes are lost to the cluster, and the old data is moved aside on each host"
+                        .formatted(name, snapshot.file().getFileName(), snapshot.revision(), snapshot.saved()),
+                name);
+    }
+
+    @Override
+    public void done(Invocation line, KnownCluster known, PlanReport report) {
+        recovery.end(line, known, snapshot);
+    }
+
+    @Override
+    public String inputs() {
+        return snapshot.sha256();
+    }
+}

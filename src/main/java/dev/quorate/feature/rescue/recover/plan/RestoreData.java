@@ -1,0 +1,74 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.snapshot.RestoreRequest;
+import dev.quorate.change.snapshot.RestoreTool;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Restores a snapshot on a member's host, next to the member's data, which stays as it is. The member may run meanwhile.
+ *
+ * @param snapshot the file on the operator's machine
+ * @param bump amount to add to the newest revision, if the restore tool can do that
+ */
+record RestoreData(StagedData data, RecoveryRecord record, Path snapshot, long bump, HostRestoreTools tools)
+        implements Step {
+
+    static final String TITLE = "restore snapshot";
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return data.node().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        if (data.progress() != StagedData.Progress.NOTHING) {
+            return StepState.done("restored");
+        }
+        List<String> changes = List.of(
+                "restore %s into %s with --bump-revision %d".formatted(snapshot.getFileName(), data.data(), bump));
+        return Files.exists(snapshot)
+                ? StepState.needed(
+                        "writes after " + snapshot.getFileName() + " will be lost; its data is not touched yet",
+                        changes)
+                : StepState.unknownUntil(SalvageData.TITLE, changes);
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        Node node = data.node();
+        data.begin();
+        Path copy = data.directory().resolve("snapshot.db");
+        node.host().files().uploadTemporary(snapshot, copy); // the restore tool checks its SHA-256
+        RestoreTool tool = tools.on(node, data.directory());
+        tool.restore(node.host(), request(copy, tool.bumps() ? bump : 0));
+        node.host().files().delete(copy);
+        data.complete();
+    }
+
+    private RestoreRequest request(Path copy, long raised) throws InterruptedException {
+        Node node = data.node();
+        return new RestoreRequest(
+                copy,
+                new RestoreRequest.Places(data.data(), data.log()),
+                new RestoreRequest.Member(
+                        node.name(),
+                        String.join(",", new JoiningMember(node).peerUrls()),
+                        String.join(",", node.settings().list(Setting.INITIAL_CLUSTER)),
+                        record.token()),
+                false,
+                new RestoreRequest.Tuning(raised, 0));
+    }
+}

@@ -1,0 +1,149 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.stages.CheckPeerTrust;
+import dev.quorate.change.stages.ClusterStages;
+import dev.quorate.change.step.member.StartMember;
+import dev.quorate.kernel.plan.Deferred;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.MemberSettings.State;
+import dev.quorate.model.spec.MemberUrls;
+import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The stages that make a new cluster of all members of a cluster file, with the data of one snapshot. Hosts that lost more
+ * than their data get their programs, certificates and units again.
+ */
+final class RestoreStages {
+
+    private final OperationContext cluster;
+    private final RecoveryRecord record;
+    private final ClusterStages stages;
+    private final List<Node> nodes;
+    private final List<StagedData> staged;
+
+    /** @param given the cluster as it is on record */
+    RestoreStages(OperationContext given, PlanOptions options, RecoveryRecord record) {
+        this.cluster = new OperationContext(
+                given.cluster(),
+                founders(given),
+                founders(given),
+                given.hosts(),
+                given.tools(),
+                given.saved(),
+                record.mark());
+        this.record = record;
+        this.stages = new ClusterStages(cluster, options);
+        this.nodes = OperationContext.nodes(cluster.reached());
+        this.staged =
+                nodes.stream().map(node -> new StagedData(node, record.mark())).toList();
+    }
+
+    /** The members whose hosts are used, all of which start the new cluster: those on record as still to join, too. */
+    private static List<NodeLayout> founders(OperationContext given) {
+        List<NodeSpec> members =
+                given.reached().stream().map(NodeLayout::member).toList();
+        String initialCluster = new MemberUrls(given.spec().withMembers(members)).initialCluster();
+        return given.reached().stream()
+                .map(layout -> new NodeLayout(
+                        layout.spec(),
+                        layout.member(),
+                        layout.host(),
+                        State.NEW,
+                        true,
+                        Optional.of(initialCluster),
+                        Optional.empty()))
+                .toList();
+    }
+
+    List<Node> nodes() {
+        return nodes;
+    }
+
+    /**
+     * All stages of a recovery.
+     *
+     * @param salvage stages that make {@code snapshot}, if it does not exist yet
+     * @param bump amount to add to the newest revision
+     */
+    List<Stage> all(List<Stage> salvage, Path snapshot, long bump) {
+        return record.verified() ? finish() : Stage.sequence(prepare(), salvage, replaceData(snapshot, bump), finish());
+    }
+
+    /** Makes every host fit to run its member, without touching data. */
+    private List<Stage> prepare() {
+        return List.of(
+                Stage.of(record.keep("record recovery", cluster)),
+                findClients(),
+                stages.importAuthority(),
+                stages.issueCertificates(),
+                stages.fetchEtcd(),
+                stages.installEtcd(),
+                stages.createUsers(),
+                stages.admitUsers(),
+                stages.prepareDirectories(),
+                stages.provideCertificates(),
+                stages.recordInstallations(),
+                CheckPeerTrust.of(cluster),
+                stages.writeConfigurations(),
+                stages.writeUnits(),
+                stages.configureFirewalls(),
+                stages.writeProfiles());
+    }
+
+    private Stage findClients() {
+        int port = cluster.spec().configuration().ports().client();
+        return Stage.parallel(nodes, node -> new FindClients(node, port))
+                .onlyIf(cluster.spec().service().onHosts());
+    }
+
+    Stage stopMembers() {
+        return Stage.parallel(staged, StopOldMember::new);
+    }
+
+    /** Replaces the data of all members by that of {@code snapshot}, and starts them. */
+    private List<Stage> replaceData(Path snapshot, long bump) {
+        HostRestoreTools tools = new HostRestoreTools(cluster.tools().binaries());
+        return List.of(
+                Stage.parallel(staged, data -> new RestoreData(data, record, snapshot, bump, tools)),
+                stopMembers(),
+                Stage.parallel(staged, ReplaceData::new),
+                Stage.parallel(staged, data -> afterwards(new StartMember(data.node()), List.of(data))),
+                Stage.of(afterwards(cluster.awaitHealthy(), staged)),
+                stages.rememberMembers(),
+                Stage.of(new VerifyNewCluster(cluster.etcd(), nodes)));
+    }
+
+    private List<Stage> finish() {
+        return List.of(
+                Stage.of(record.afterVerification().keep("record new cluster", cluster)),
+                stages.installTools(),
+                Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, record.verified())));
+    }
+
+    /** {@code step}, which a dry run cannot inspect before the data of {@code members} has been replaced. */
+    private static Step afterwards(Step step, List<StagedData> members) {
+        return new Deferred(
+                step.title(),
+                step.target(),
+                ReplaceData.TITLE,
+                List.of(),
+                () -> replaced(members) ? Optional.of(step) : Optional.empty());
+    }
+
+    private static boolean replaced(List<StagedData> members) throws InterruptedException {
+        for (StagedData data : members) {
+            if (data.progress() != StagedData.Progress.REPLACED) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

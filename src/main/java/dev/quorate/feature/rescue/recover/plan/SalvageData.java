@@ -1,0 +1,83 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Makes a snapshot of the data of the member that has most, without changing its data directory. */
+final class SalvageData extends InformedStep<Survivors> {
+
+    static final String TITLE = "read surviving data";
+
+    private final SurvivorChoice choice;
+    private final Path file;
+    private final Consumer<Survivors> seen;
+    private Optional<VerifiedSnapshot> salvaged = Optional.empty();
+
+    /**
+     * @param file the snapshot to write on the operator's machine
+     * @param seen receives what is left of the cluster
+     */
+    SalvageData(SurvivorChoice choice, Path file, Consumer<Survivors> seen) {
+        this.choice = choice;
+        this.file = file;
+        this.seen = seen;
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return choice.cluster();
+    }
+
+    /** Once the snapshot exists, members may have their new data, which must not be compared. */
+    @Override
+    protected Survivors find() throws InterruptedException {
+        return Files.exists(file) ? new Survivors(List.of(), List.of(), choice.voters()) : choice.read();
+    }
+
+    @Override
+    protected StepState judge(Survivors survivors) {
+        if (Files.exists(file)) {
+            return StepState.done("saved as " + file);
+        }
+        seen.accept(survivors);
+        Optional<StepState> refusal = choice.refusal(survivors);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        Survivor best = survivors.found().getFirst();
+        List<String> changes = new ArrayList<>(survivors.losses());
+        changes.add("copy the data of %s on its host".formatted(best.node().name()));
+        changes.add("apply the whole log to the copy, with etcd cut off from the network");
+        changes.add("save a snapshot of it as " + file);
+        return StepState.needed(best.described() + "; later writes are lost", changes);
+    }
+
+    @Override
+    protected void change(Survivors survivors) throws InterruptedException {
+        Survivor best = survivors.found().getFirst();
+        SalvagedLog.of(best.data()).keepWith(file);
+        salvaged = Optional.of(new DataSalvage(best).saveTo(file));
+    }
+
+    /** The snapshot, which an interrupted recovery may have made. */
+    VerifiedSnapshot salvaged() {
+        return salvaged.orElseGet(() -> VerifiedSnapshot.of(file));
+    }
+
+    @Override
+    public List<String> notes() {
+        return List.of("the surviving data is saved in " + file);
+    }
+}

@@ -1,0 +1,206 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.HostFiles;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.node.Node;
+import dev.quorate.model.nodeconfig.Setting;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The restored data of a member, which replaces its old data entry by entry. Two empty files tell how far that has got, so
+ * that it can be continued after any interruption.
+ */
+final class StagedData {
+
+    private static final String DATA = "data";
+    private static final String RESTORED = "restored";
+    private static final String PARKED = "parked";
+    private static final String STARTED_EMPTY = "started-without-data";
+    private static final ShellScript GIVE = new ShellScript("give the data to its owner", "chown -hR -- \"$1\" \"$2\"");
+
+    /** What has been done. */
+    enum Progress {
+        NOTHING,
+        /** The new data is complete, next to the old. */
+        RESTORED,
+        /** The new data is in the place of the old. */
+        REPLACED
+    }
+
+    private final Node node;
+    private final String mark;
+    private @Nullable List<StateDirectory> directories;
+
+    /** Remembered because it is final, so that the host is not asked again before every later step. */
+    private volatile boolean replaced;
+
+    /** @param mark a timestamp, part of the names of new directories */
+    StagedData(Node node, String mark) {
+        this.node = node;
+        this.mark = mark;
+    }
+
+    Node node() {
+        return node;
+    }
+
+    private synchronized List<StateDirectory> directories() throws InterruptedException {
+        if (directories == null) {
+            directories = StateDirectory.of(node, mark);
+        }
+        return directories;
+    }
+
+    Progress progress() throws InterruptedException {
+        if (replaced) {
+            return Progress.REPLACED;
+        }
+        if (files().stat(receipt(RESTORED)).isEmpty()) {
+            return Progress.NOTHING;
+        }
+        for (StateDirectory directory : directories()) {
+            if (!files().list(restored(directory)).isEmpty()) {
+                return Progress.RESTORED;
+            }
+        }
+        replaced = true;
+        return Progress.REPLACED;
+    }
+
+    /** The directory that everything of the recovery is in until it is complete. */
+    Path directory() throws InterruptedException {
+        return directories().getFirst().staged();
+    }
+
+    /** The data directory to restore into. */
+    Path data() throws InterruptedException {
+        return restored(directories().getFirst());
+    }
+
+    /** The directory to restore the write-ahead log into, if the member has it elsewhere than etcd puts it by itself. */
+    Optional<Path> log() throws InterruptedException {
+        Optional<Path> outside =
+                directories().stream().skip(1).map(StagedData::restored).findFirst();
+        Path data = data();
+        return outside.or(() -> node.settings()
+                .path(Setting.WAL_DIR)
+                .map(log -> data.resolve(node.dataDirectory().relativize(log))));
+    }
+
+    private static Path restored(StateDirectory directory) {
+        return directory.staged().resolve(DATA);
+    }
+
+    /** Creates the directories to restore into, empty. */
+    void begin() throws InterruptedException {
+        for (StateDirectory directory : directories()) {
+            files().delete(directory.staged());
+            files().makeDirectory(directory.staged(), FileAccess.PRIVATE_DIRECTORY);
+        }
+    }
+
+    /** Records that the new data is complete, and gives it to the member's user. */
+    void complete() throws InterruptedException {
+        if (node.owner().isPresent()) {
+            for (StateDirectory directory : directories()) {
+                node.host()
+                        .run(GIVE.changes(node.owner().get(), restored(directory)))
+                        .orThrow();
+            }
+        }
+        write(RESTORED);
+    }
+
+    /** The changes of {@link #replace}, as a plan shows them. */
+    List<String> changes() throws InterruptedException {
+        List<String> changes = new ArrayList<>();
+        for (StateDirectory directory : directories()) {
+            if (!state(directory).isEmpty()) {
+                changes.add("move the content of %s to %s".formatted(directory.path(), directory.parked()));
+            }
+            changes.add("move the restored data to " + directory.path());
+        }
+        return changes;
+    }
+
+    /** Moves the old data aside and the new data to its place. The member must be stopped. */
+    void replace() throws InterruptedException {
+        if (files().stat(receipt(PARKED)).isEmpty()) {
+            for (StateDirectory directory : directories()) {
+                park(directory, state(directory));
+            }
+            write(PARKED);
+        }
+        for (StateDirectory directory : directories()) {
+            List<String> restored = files().list(restored(directory));
+            park(directory, state(directory).stream().filter(restored::contains).toList());
+            files().makeDirectory(directory.path(), node.access(FileAccess.PRIVATE_DIRECTORY));
+            move(restored, restored(directory), directory.path());
+        }
+    }
+
+    /**
+     * Moves {@code old} aside. If the host restarted after an interruption, its member was started without data and has
+     * written some again, which must not mix with the old.
+     */
+    private void park(StateDirectory directory, List<String> old) throws InterruptedException {
+        if (old.isEmpty()) {
+            return;
+        }
+        boolean again = files().list(directory.parked()).stream().anyMatch(old::contains);
+        Path target = again ? directory.parked().resolve(STARTED_EMPTY) : directory.parked();
+        files().makeDirectory(target, FileAccess.PRIVATE_DIRECTORY);
+        move(old, directory.path(), target);
+    }
+
+    private List<String> state(StateDirectory directory) throws InterruptedException {
+        return files().list(directory.path()).stream()
+                .filter(StateDirectory::isState)
+                .toList();
+    }
+
+    private void move(List<String> names, Path from, Path to) throws InterruptedException {
+        for (String name : names) {
+            files().rename(from.resolve(name), to.resolve(name));
+        }
+    }
+
+    /** Where the old data is, for directories that had any. */
+    List<Path> parked() throws InterruptedException {
+        List<Path> parked = new ArrayList<>();
+        for (StateDirectory directory : directories()) {
+            if (files().stat(directory.parked()).isPresent()) {
+                parked.add(directory.parked());
+            }
+        }
+        return parked;
+    }
+
+    /** Whether there are files of the recovery besides the old data. */
+    boolean hasRemains() throws InterruptedException {
+        return files().stat(directory()).isPresent();
+    }
+
+    void clear() throws InterruptedException {
+        for (StateDirectory directory : directories().reversed()) {
+            files().delete(directory.staged());
+        }
+    }
+
+    private Path receipt(String name) throws InterruptedException {
+        return directory().resolve(name);
+    }
+
+    private void write(String receipt) throws InterruptedException {
+        files().write(receipt(receipt), new byte[0], FileAccess.PRIVATE);
+    }
+
+    private HostFiles files() {
+        return node.host().files();
+    }
+}

@@ -1,0 +1,14 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.change.node.Node;
+import dev.quorate.format.datadir.DataDirectory;
+
+/** A member whose data can still be read. */
+record Survivor(Node node, DataDirectory data) {
+
+    /** How much it has: {@code etcd1 has the log up to index 812 of term 4, revision 795}. */
+    String described() {
+        return "%s has the log up to index %d of term %d, revision %s"
+                .formatted(node.name(), data.lastIndex(), data.lastTerm(), data.reachedRevision());
+    }
+}

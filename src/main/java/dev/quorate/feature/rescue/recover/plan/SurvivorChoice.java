@@ -1,0 +1,44 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.StepState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The members whose data a new cluster may be made from.
+ *
+ * @param cluster its name
+ * @param voters number of members that the cluster had
+ * @param from the member that the operator has chosen, whatever the others have
+ */
+record SurvivorChoice(String cluster, List<Node> nodes, int voters, Optional<String> from) {
+
+    SurvivorChoice {
+        nodes = List.copyOf(nodes);
+    }
+
+    Survivors read() throws InterruptedException {
+        return Survivors.of(
+                nodes.stream()
+                        .filter(node -> from.map(node.name()::equals).orElse(true))
+                        .toList(),
+                voters);
+    }
+
+    /** Why no new cluster may be made from {@code found}; empty if one may. */
+    Optional<StepState> refusal(Survivors found) {
+        if (found.found().isEmpty()) {
+            String nobody = from.map(member -> member + " has no").orElse("no member has");
+            List<String> reasons = new ArrayList<>(List.of(nobody + " data that etcd can start with"));
+            reasons.addAll(found.losses());
+            return Optional.of(StepState.blocked(
+                    String.join("; ", reasons),
+                    from.isPresent()
+                            ? "see what each member has: recover " + cluster
+                            : "restore a snapshot: recover restore FILE " + cluster));
+        }
+        return from.isPresent() ? Optional.empty() : found.refusal(cluster);
+    }
+}

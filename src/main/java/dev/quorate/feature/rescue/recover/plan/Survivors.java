@@ -1,0 +1,115 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.change.node.Node;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.LogPosition;
+import dev.quorate.kernel.plan.StepState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The members of a lost cluster that have data etcd can start with, the one with most data first.
+ *
+ * @param damaged members with data that etcd cannot start with, although it may have later writes
+ * @param voters number of members that the cluster had
+ */
+record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
+
+    private static final int AT_ONCE = 16;
+
+    Survivors {
+        found = List.copyOf(found);
+        damaged = List.copyOf(damaged);
+    }
+
+    /**
+     * Reads the data of {@code nodes}, which may run meanwhile.
+     *
+     * @param voters number of members that the cluster had, if the data does not tell
+     */
+    static Survivors of(List<Node> nodes, int voters) throws InterruptedException {
+        List<Survivor> all = new ParallelWork(AT_ONCE)
+                .all(nodes, Survivors::look).stream()
+                        .flatMap(Optional::stream)
+                        .sorted(Comparator.comparing(Survivor::data, DataDirectory.BEST_FIRST))
+                        .toList();
+        int known = all.stream()
+                .mapToInt(survivor -> survivor.data().voters())
+                .filter(number -> number > 0)
+                .findFirst()
+                .orElse(voters);
+        return new Survivors(
+                all.stream().filter(survivor -> survivor.data().startable()).toList(),
+                all.stream().filter(survivor -> !survivor.data().startable()).toList(),
+                known);
+    }
+
+    /** Empty if {@code node} has no data. */
+    static Optional<Survivor> look(Node node) throws InterruptedException {
+        return node.readData().map(data -> new Survivor(node, data));
+    }
+
+    /** Whether the most complete log that is left ends before that of {@code earlier}. */
+    boolean haveLessThan(Survivors earlier) {
+        return last().compareTo(earlier.last()) < 0;
+    }
+
+    private LogPosition last() {
+        return found.stream()
+                .findFirst()
+                .map(survivor -> survivor.data().log().last())
+                .orElse(LogPosition.START);
+    }
+
+    /** Why the data of the {@link #damaged} members is left out, one sentence for each. */
+    List<String> losses() {
+        return damaged.stream()
+                .map(survivor -> "the data of %s, up to index %d, cannot be used: %s"
+                        .formatted(
+                                survivor.node().name(),
+                                survivor.data().lastIndex(),
+                                survivor.data().damage().orElse("")))
+                .toList();
+    }
+
+    /** Why no new cluster may be made from them; empty if one may. */
+    Optional<StepState> refusal(String cluster) {
+        if (found.stream()
+                        .map(Survivor::data)
+                        .mapToLong(DataDirectory::clusterId)
+                        .distinct()
+                        .count()
+                > 1) {
+            return Optional.of(StepState.blocked(
+                    "the members have data of different clusters: " + clusters(),
+                    "if a recovery was interrupted, continue with the snapshot that it saved, 'recover restore"
+                            + " survivor-TIME.db --context " + cluster
+                            + "'; if another etcd ran on one of the hosts, move its data away"));
+        }
+        return haveQuorum()
+                ? Optional.of(StepState.blocked(
+                        "the cluster is not lost: %d of %d members have their data".formatted(votes(), voters),
+                        "start them: cluster up " + cluster))
+                : Optional.empty();
+    }
+
+    private String clusters() {
+        return found.stream()
+                .map(survivor -> survivor.node().name() + " of "
+                        + Long.toHexString(survivor.data().clusterId()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Whether they can elect a leader: then the cluster is not lost, but only stopped. */
+    private boolean haveQuorum() {
+        return votes() >= new Quorum(voters, 0).needed();
+    }
+
+    private long votes() {
+        return found.stream().filter(survivor -> !survivor.data().isLearner()).count();
+    }
+}

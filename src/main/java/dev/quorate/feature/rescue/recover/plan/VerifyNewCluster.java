@@ -1,0 +1,131 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.step.member.WriteReadCheck;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Proves that all members belong to one cluster, that it has no others, and that a key written through one is read through
+ * all.
+ */
+final class VerifyNewCluster implements Step {
+
+    private final RunningCluster cluster;
+    private final List<Node> nodes;
+    private boolean verified;
+    private String note = "";
+
+    VerifyNewCluster(RunningCluster cluster, List<Node> nodes) {
+        this.cluster = cluster;
+        this.nodes = List.copyOf(nodes);
+    }
+
+    @Override
+    public String title() {
+        return "verify cluster";
+    }
+
+    @Override
+    public String target() {
+        return cluster.name();
+    }
+
+    @Override
+    public StepState inspect() {
+        return verified
+                ? StepState.done(note)
+                : StepState.needed("one cluster ID, its members, and a key that is written, read and deleted");
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            long id = only(client.endpoints().stream()
+                    .map(endpoint ->
+                            client.maintenance().status(endpoint).header().clusterId())
+                    .collect(Collectors.toSet()));
+            requireMembers(client);
+            note = "cluster %x, revision %d".formatted(id, revision(client));
+            disarmOldAlarms(client);
+            new WriteReadCheck(cluster.name(), nodes, cluster.clients(), cluster.settings()).apply();
+        } catch (OperatorException e) {
+            if (!e.failure().refusal().isAboutLogin()) {
+                throw e;
+            }
+            note = "cluster %x; not written to, because authentication is enabled".formatted(clusterIdOnDisk());
+        }
+        verified = true;
+    }
+
+    /**
+     * Alarms are part of the data, so those of the old members stop the new ones. etcd raises NOSPACE again if the database is
+     * still full. Whether to serve data that may be corrupt is left to the operator.
+     */
+    private void disarmOldAlarms(EtcdClient client) {
+        List<Alarm> alarms = client.maintenance().alarms().alarms();
+        if (alarms.stream().anyMatch(alarm -> alarm.type() == Alarm.Type.CORRUPT)) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the alarm CORRUPT was raised when this data was saved, so it may have wrong values",
+                    "restore an older snapshot, or accept this data: alarm disarm --context " + cluster.name());
+        }
+        alarms.forEach(client.maintenance()::disarm);
+        if (!alarms.isEmpty()) {
+            note += "; the alarm NOSPACE of the old cluster was disarmed";
+        }
+    }
+
+    /** With authentication, some releases tell their status only to root. */
+    private long clusterIdOnDisk() throws InterruptedException {
+        return only(Survivors.of(nodes, nodes.size()).found().stream()
+                .map(member -> member.data().clusterId())
+                .collect(Collectors.toSet()));
+    }
+
+    private static long only(Set<Long> ids) {
+        if (ids.size() != 1) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the members are in different clusters: "
+                            + ids.stream().map(Long::toHexString).collect(Collectors.joining(", ")),
+                    "endpoint status shows which");
+        }
+        return ids.iterator().next();
+    }
+
+    private static long revision(EtcdClient client) {
+        return client.maintenance()
+                .status(client.endpoints().getFirst())
+                .header()
+                .revision();
+    }
+
+    private void requireMembers(EtcdClient client) {
+        Set<String> expected = nodes.stream().map(Node::name).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> found = client.membership().list(false).members().stream()
+                .map(Member::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (!found.equals(expected)) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the members are %s, not %s".formatted(String.join(", ", found), String.join(", ", expected)),
+                    "member list shows them");
+        }
+    }
+
+    @Override
+    public List<String> notes() {
+        return List.of(note);
+    }
+}

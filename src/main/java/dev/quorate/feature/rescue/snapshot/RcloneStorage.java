@@ -1,0 +1,148 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.snapshot.KeptSnapshot;
+import dev.quorate.change.snapshot.SnapshotManifest;
+import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.format.snapshot.TrailingDigest;
+import dev.quorate.session.QuorateHome;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A directory of snapshots in S3 or other storage, reached by the rclone of this machine with its own configuration.
+ *
+ * @param remote as rclone names it: {@code REMOTE:PATH}
+ */
+record RcloneStorage(Host here, String remote, QuorateHome home) implements SnapshotStorage {
+
+    static final String PREFIX = "rclone:";
+
+    /** Only configured remotes: rclone's connection strings would put secrets into command lines. */
+    private static final Pattern LOCATION = Pattern.compile(PREFIX + "(\\w[\\w.+@ -]*:\\P{Cntrl}*)");
+
+    private static final Duration LIMIT = Duration.ofHours(2);
+    private static final int NO_DIRECTORY = 3;
+    private static final int NO_PROGRAM = 127;
+
+    /** The {@code REMOTE:PATH} in {@code rclone:REMOTE:PATH}; empty for any other word. */
+    static Optional<String> remoteIn(String word) {
+        return Optional.of(LOCATION.matcher(word)).filter(Matcher::matches).map(parts -> parts.group(1));
+    }
+
+    @Override
+    public String location(String name) {
+        return PREFIX + path(name);
+    }
+
+    /** Matches manifests by size, because reading the end of each snapshot would take a request for each. */
+    @Override
+    public List<KeptSnapshot> snapshots() throws InterruptedException {
+        List<KeptSnapshot> snapshots = new ArrayList<>();
+        try (WorkDirectory manifests = WorkDirectory.in(home)) {
+            rclone("copy", "--max-depth=1", "--max-size=64k", "--include=*.json", remote, manifests.path())
+                    .orThrow();
+            for (KeptSnapshot file : files()) {
+                if (TrailingDigest.within(file.size())) {
+                    Optional<SnapshotManifest> manifest = manifest(
+                                    manifests.path().resolve(file.manifestName()))
+                            .filter(found -> found.size() == file.size());
+                    snapshots.add(KeptSnapshot.of(file.file(), file.saved(), file.size(), manifest));
+                }
+            }
+        }
+        return snapshots;
+    }
+
+    private static Optional<SnapshotManifest> manifest(Path file) {
+        return Files.exists(file)
+                ? SnapshotManifest.parse(SnapshotFaults.reading(file, () -> Files.readString(file)))
+                : Optional.empty();
+    }
+
+    /** All files, whether they are snapshots or not; none if the directory does not exist. */
+    private List<KeptSnapshot> files() throws InterruptedException {
+        CommandResult listing = rclone("lsjson", "--files-only", "--no-mimetype", "--use-server-modtime", remote);
+        if (listing.status() == NO_DIRECTORY) {
+            return List.of();
+        }
+        try {
+            return new ObjectMapper()
+                    .readTree(listing.orThrow().text())
+                    .valueStream()
+                    .map(file -> new KeptSnapshot(
+                            Path.of(file.path("Name").asText()),
+                            Instant.parse(file.path("ModTime").asText()),
+                            file.path("Size").asLong(),
+                            Optional.empty()))
+                    .toList();
+        } catch (JsonProcessingException | DateTimeException | InvalidPathException e) {
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot read rclone's listing of " + remote), e);
+        }
+    }
+
+    @Override
+    public Optional<String> sha256(String name) throws InterruptedException {
+        if (files().stream().noneMatch(file -> file.name().equals(name))) {
+            return Optional.empty();
+        }
+        return Optional.of(rclone("hashsum", "sha256", "--download", path(name))
+                .orThrow()
+                .text()
+                .split(" ", 2)[0]);
+    }
+
+    @Override
+    public Path fetch(String name, Path directory) throws InterruptedException {
+        rclone("copyto", path(name), directory.resolve(name)).orThrow();
+        return directory.resolve(name);
+    }
+
+    @Override
+    public void store(Path file, String name) throws InterruptedException {
+        rclone("copyto", "--copy-links", file.toAbsolutePath(), path(name)).orThrow();
+    }
+
+    @Override
+    public void delete(String name) throws InterruptedException {
+        rclone("deletefile", path(name)).orThrow();
+    }
+
+    private String path(String name) {
+        return remote.endsWith("/") || remote.endsWith(":") ? remote + name : remote + "/" + name;
+    }
+
+    private CommandResult rclone(Object... arguments) throws InterruptedException {
+        Object[] words = Stream.concat(
+                        Stream.of("rclone", "--quiet", "--retries=1", "--low-level-retries=3", "--contimeout=10s"),
+                        Stream.of(arguments))
+                .toArray();
+        CommandResult result =
+                here.run(ShellCommand.changes("env", words).within(LIMIT).called("use " + PREFIX + remote));
+        if (result.status() == NO_PROGRAM) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "rclone is not installed on this machine",
+                    "install it, and add the storage with 'rclone config'");
+        }
+        return result;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.base.time.DurationText;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.schedule.RemoveSchedule;
+import dev.quorate.change.schedule.ScheduleLayout;
+import dev.quorate.change.schedule.SnapshotSchedule;
+import dev.quorate.change.schedule.StartTimer;
+import dev.quorate.change.schedule.TestSchedule;
+import dev.quorate.change.schedule.WriteSchedule;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Installs or removes the snapshot schedule on the hosts of {@code members}. Hosts that cannot be reached are left out.
+ *
+ * @param schedule empty to remove it
+ */
+record ScheduleChange(Set<String> members, Optional<SnapshotSchedule> schedule) implements ClusterOperation {
+
+    @Override
+    public String name() {
+        return schedule.isPresent() ? "snapshot schedule" : "snapshot schedule remove";
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        List<ScheduleLayout> hosts =
+                cluster.reached().stream().map(ScheduleLayout::new).toList();
+        if (schedule.isEmpty()) {
+            return List.of(Stage.parallel(hosts, RemoveSchedule::new));
+        }
+        Function<ScheduleLayout, WriteSchedule> write = host -> new WriteSchedule(host, schedule.get());
+        return List.of(
+                Stage.parallel(hosts, write),
+                Stage.oneByOne(hosts, write.andThen(TestSchedule::new)),
+                Stage.parallel(hosts, StartTimer::new));
+    }
+
+    @Override
+    public List<NodeSpec> hosts(ClusterSpec cluster) {
+        return cluster.members().stream()
+                .filter(member -> members.contains(member.name()))
+                .toList();
+    }
+
+    @Override
+    public boolean needs(NodeSpec member, KnownCluster cluster) {
+        return false;
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption(schedule.map(wanted ->
+                        "each host will save a snapshot to %s every %s, and keep at least the newest %d%s"
+                                .formatted(
+                                        wanted.directory(),
+                                        DurationText.text(wanted.every()),
+                                        wanted.keep(),
+                                        wanted.upload()
+                                                .keep()
+                                                .map(count -> "; in %s it will keep %d"
+                                                        .formatted(
+                                                                wanted.upload().location(), count))
+                                                .orElse("")))
+                .orElse("these hosts will save no more snapshots; the saved ones stay"));
+    }
+
+    @Override
+    public String inputs() {
+        return schedule.map(SnapshotSchedule::toString).orElse("");
+    }
+}

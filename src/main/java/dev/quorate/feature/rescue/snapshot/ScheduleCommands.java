@@ -1,0 +1,119 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.change.hosts.HostReply;
+import dev.quorate.change.journal.SeenSchedule;
+import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.schedule.ScheduleStatus;
+import dev.quorate.change.schedule.SnapshotSchedule;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** {@code snapshot schedule}, with {@code status} and {@code remove}. */
+record ScheduleCommands(
+        ClusterChoice choice, Supplier<OperationRunner> operations, Supplier<ClusterHosts> hosts, Clock clock)
+        implements CommandGroup {
+
+    private static final Flag<List<String>> MEMBERS = Flag.repeated(
+            "member",
+            ValueTypes.TEXT.named("name").completing(CompletionKind.HOST),
+            "only the host of this member; can be repeated");
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                command("snapshot schedule", "Installs a systemd timer that saves snapshots on the hosts")
+                        .effect(Effect.WRITES)
+                        .details("""
+                                Each host saves a snapshot of its member, verifies it and deletes old ones. The first is saved
+                                at once, as a test. Run it again, with all flags, to change the schedule, and after members have
+                                been added or moved; doctor reminds you. --upload needs rclone on the hosts. Uploaded snapshots
+                                are deleted only with --keep-uploaded, and never while the host still has them.
+
+                                  snapshot schedule --every 6h --keep 28
+                                  snapshot schedule --member etcd2 --upload rclone:s3:backups/prod --rclone-config rclone.conf
+                                """)
+                        .flags(ScheduleLine.flags())
+                        .flags(MEMBERS)
+                        .flags(PlanHash.APPROVE)
+                        .runs(this::install),
+                command("snapshot schedule status", "Shows the age and the last result of scheduled snapshots")
+                        .details("""
+                                The exit status is 1 if no host has a schedule, or if one does not work or cannot be checked.
+
+                                  snapshot schedule status
+                                """)
+                        .runs(this::status),
+                command("snapshot schedule remove", "Removes the snapshot timer from the hosts")
+                        .effect(Effect.WRITES)
+                        .details("""
+                                The snapshots stay.
+
+                                  snapshot schedule remove --member etcd2
+                                """)
+                        .flags(MEMBERS)
+                        .flags(PlanHash.APPROVE)
+                        .runs(line -> change(line, cluster(line), Optional.empty())));
+    }
+
+    private CommandSpec.Builder command(String words, String summary) {
+        return SnapshotCommands.command(words, summary)
+                .changes(choice::target)
+                .arguments(ClusterChoice.NAME)
+                .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+    }
+
+    private void install(Invocation line) throws Exception {
+        KnownCluster cluster = cluster(line);
+        change(
+                line,
+                cluster,
+                Optional.of(ScheduleLine.schedule(
+                        line, cluster.spec().name(), line.get(MEMBERS).isEmpty())));
+    }
+
+    private void change(Invocation line, KnownCluster cluster, Optional<SnapshotSchedule> schedule) throws Exception {
+        operations.get().run(line, cluster, new ScheduleChange(cluster.members(line.get(MEMBERS)), schedule));
+        if (!line.dryRun()) {
+            askAndRecord(cluster);
+        }
+    }
+
+    private void status(Invocation line) throws InterruptedException {
+        SchedulesView view = new SchedulesView(askAndRecord(cluster(line)));
+        line.print(view);
+        view.requireWorking();
+    }
+
+    private List<HostReply<Optional<ScheduleStatus>>> askAndRecord(KnownCluster cluster) throws InterruptedException {
+        List<HostReply<Optional<ScheduleStatus>>> replies = HostReply.fromAll(hosts.get(), cluster, ScheduleStatus::of);
+        SeenSchedule.keep(cluster.home(), replies, clock.instant());
+        return replies;
+    }
+
+    private KnownCluster cluster(Invocation line) {
+        KnownCluster cluster = choice.cluster(line);
+        if (!cluster.spec().service().onHosts()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    cluster.spec().name() + " runs on this machine without systemd, so it cannot have a timer",
+                    "while the console is open: every 1h snapshot save");
+        }
+        return cluster;
+    }
+}

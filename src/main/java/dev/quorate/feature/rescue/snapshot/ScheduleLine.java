@@ -1,0 +1,118 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.base.environment.SmallFile;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.schedule.ScheduleLayout;
+import dev.quorate.change.schedule.SnapshotSchedule;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.session.passphrase.SecretFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The flags of {@code snapshot schedule}. */
+final class ScheduleLine {
+
+    private static final ValueType<Path> FILE = ValueType.of("file", Path::of).completing(CompletionKind.FILE);
+    private static final Flag<Duration> EVERY = Flag.value(
+            "every",
+            ValueType.of("duration", ScheduleLine::interval),
+            Duration.ofHours(1),
+            "time between two snapshots");
+    private static final Flag<Integer> KEEP =
+            Flag.value("keep", ValueTypes.COUNT, 24, "how many of the newest snapshots stay on each host");
+    private static final Flag<Optional<Path>> DIRECTORY = Flag.optional(
+            "directory",
+            ValueType.of("directory", ScheduleLine::directory),
+            "where the hosts keep them (default: /var/backups/etcd/CLUSTER)");
+    private static final Flag<Optional<String>> UPLOAD = Flag.optional(
+            "upload",
+            ValueType.of("location", ScheduleLine::remote),
+            "also copies each to rclone:REMOTE:PATH, with the host's rclone");
+    private static final Flag<Optional<Integer>> KEEP_UPLOADED = Flag.optional(
+            "keep-uploaded",
+            ValueTypes.COUNT,
+            "how many of the newest uploaded snapshots of each member stay (default: all)");
+    private static final Flag<Optional<Path>> RCLONE = Flag.optional(
+            "rclone-config", FILE, "rclone configuration to copy to the hosts (default: root's own there)");
+    private static final Flag<Optional<Path>> LOGIN = Flag.optional(
+            "login-file", FILE, "file with USER:PASSWORD of a user with the role root, to copy to the hosts");
+
+    private ScheduleLine() {}
+
+    static Flag<?>[] flags() {
+        return new Flag<?>[] {
+            EVERY, KEEP, SnapshotFolderCommands.WITHIN, DIRECTORY, UPLOAD, KEEP_UPLOADED, RCLONE, LOGIN
+        };
+    }
+
+    /** @throws OperatorException if a file cannot be read */
+    static SnapshotSchedule schedule(Values line, String cluster, boolean everyMember) {
+        if (line.get(KEEP_UPLOADED).isPresent() && line.get(UPLOAD).isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "--keep-uploaded needs --upload", "add --upload rclone:REMOTE:PATH");
+        }
+        return new SnapshotSchedule(
+                line.get(EVERY),
+                line.get(DIRECTORY).orElse(ScheduleLayout.defaultDirectory(cluster)),
+                line.get(KEEP),
+                line.get(SnapshotFolderCommands.WITHIN),
+                new SnapshotSchedule.Upload(line.get(UPLOAD).orElse(""), line.get(KEEP_UPLOADED)),
+                everyMember,
+                new SnapshotSchedule.Logins(
+                        line.get(LOGIN).map(ScheduleLine::login),
+                        line.get(RCLONE).map(ScheduleLine::configuration)));
+    }
+
+    private static Duration interval(String word) throws BadValueException {
+        Duration every = ValueTypes.DURATION.parse(word);
+        if (SnapshotSchedule.calendar(every).isEmpty()) {
+            throw new BadValueException("must be minutes that divide an hour or hours that divide a day: 15m, 6h, 1d");
+        }
+        return every;
+    }
+
+    private static Path directory(String word) throws BadValueException {
+        if (!word.matches("/\\P{Cntrl}+")) {
+            throw new BadValueException("must be an absolute path");
+        }
+        return Path.of(word);
+    }
+
+    private static String remote(String word) throws BadValueException {
+        return RcloneStorage.remoteIn(word)
+                .orElseThrow(() -> new BadValueException("must be rclone:REMOTE:PATH, such as rclone:s3:bucket/etcd"));
+    }
+
+    private static String login(Path file) {
+        String login = new String(SecretFile.firstLine("login", file));
+        if (!login.matches("[^:]+:.+")) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    file + " does not contain a login",
+                    "write USER:PASSWORD into its first line");
+        }
+        return login;
+    }
+
+    private static String configuration(Path file) {
+        try {
+            return new String(SmallFile.read(file), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new OperatorException(
+                    SnapshotFaults.unreadable(file, e)
+                            .failure()
+                            .withHint("'rclone config file' shows where rclone keeps it"),
+                    e);
+        }
+    }
+}

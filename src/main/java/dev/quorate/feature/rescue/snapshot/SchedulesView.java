@@ -1,0 +1,84 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.change.hosts.HostReply;
+import dev.quorate.change.schedule.ScheduleStatus;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.TableView;
+import dev.quorate.kernel.output.Tree;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The snapshot schedule of each host of a cluster. */
+record SchedulesView(List<HostReply<Optional<ScheduleStatus>>> hosts) implements TableView {
+
+    /** @throws OperatorException if a schedule does not work or cannot be checked, or if there is none */
+    void requireWorking() {
+        String problems = hosts.stream()
+                .flatMap(host -> problem(host).map(text -> host.member() + ": " + text).stream())
+                .collect(Collectors.joining("\n"));
+        if (!problems.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR, problems, "fix the cause, then run snapshot schedule again with the same flags");
+        }
+        if (hosts.stream().allMatch(host -> status(host).isEmpty())) {
+            throw OperatorException.of(ExitCode.ERROR, "no host saves snapshots", "snapshot schedule --every 1h");
+        }
+    }
+
+    @Override
+    public Tree tree() {
+        return Tree.array(hosts.stream().map(this::tree).toList());
+    }
+
+    private Tree tree(HostReply<Optional<ScheduleStatus>> host) {
+        Tree.Builder fields = Tree.fields().put("member", host.member());
+        status(host).ifPresent(status -> {
+            fields.put("everySeconds", status.every().toSeconds())
+                    .put("directory", status.directory())
+                    .put("upload", status.upload())
+                    .put("active", status.active())
+                    .put("snapshots", status.count())
+                    .put("lastResult", status.result());
+            status.age().ifPresent(age -> fields.put("ageSeconds", age.toSeconds()));
+        });
+        problem(host).ifPresent(problem -> fields.put("problem", problem));
+        return fields.build();
+    }
+
+    @Override
+    public Table table() {
+        return Table.leftAligned(
+                        List.of("member", "last result", "age", "every", "kept", "directory", "upload"),
+                        hosts.stream().map(SchedulesView::row).toList())
+                .withExpendable(List.of("upload", "directory"));
+    }
+
+    private static List<String> row(HostReply<Optional<ScheduleStatus>> host) {
+        return status(host)
+                .map(status -> List.of(
+                        host.member(),
+                        status.result(),
+                        status.age().map(DurationText::rough).orElse(""),
+                        DurationText.text(status.every()),
+                        Long.toString(status.count()),
+                        status.directory(),
+                        status.upload()))
+                .orElse(List.of(
+                        host.member(), host.failure().isPresent() ? "unknown" : "no schedule", "", "", "", "", ""));
+    }
+
+    private static Optional<ScheduleStatus> status(HostReply<Optional<ScheduleStatus>> host) {
+        return host.value().flatMap(status -> status);
+    }
+
+    private Optional<String> problem(HostReply<Optional<ScheduleStatus>> host) {
+        return host.failure()
+                .map(Failure::what)
+                .or(() -> ScheduleStatus.problemOf(status(host), hosts.stream().map(SchedulesView::status)));
+    }
+}

@@ -1,0 +1,102 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.RangePages;
+import dev.quorate.change.snapshot.SnapshotFolder;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.Connections;
+import dev.quorate.session.undo.KeyChanges;
+import dev.quorate.session.undo.KeyChangesView;
+import dev.quorate.session.undo.KeyRestore;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code snapshot diff|put-back}: compares a snapshot with the cluster or another snapshot, and restores keys from it. */
+public final class SnapshotChangeCommands implements CommandGroup {
+
+    private static final Argument<Optional<String>> OTHER = Argument.optional(
+            "other",
+            ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
+            "a later snapshot (default: the cluster in use)");
+    private static final Flag<String> ONLY =
+            Flag.value("prefix", ValueTypes.BYTES.named("prefix"), "", "compare only keys that begin with this");
+
+    private final Connections connections;
+    private final KeyRestore restore;
+    private final SnapshotFolder folder;
+
+    public SnapshotChangeCommands(Connections connections, KeyRestore restore, SnapshotFolder folder) {
+        this.connections = connections;
+        this.restore = restore;
+        this.folder = folder;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                SnapshotCommands.command("snapshot diff", "Shows how keys differ between two snapshots, or one and now")
+                        .details("""
+                                - is what the first snapshot has, + what the other, or the cluster in use, has.
+
+                                  snapshot diff monday.db tuesday.db
+                                  snapshot diff monday.db --prefix /app/
+                                """)
+                        .arguments(SnapshotCommands.FILE, OTHER)
+                        .flags(ONLY)
+                        .runs(this::diff),
+                SnapshotCommands.command("snapshot put-back", "Puts keys from a snapshot back into the cluster")
+                        .sends("KV.Txn")
+                        .answeredByMembers()
+                        .effect(Effect.WRITES)
+                        .details("""
+                                Shows what would change and asks. Keys that somebody changes meanwhile are left alone, and
+                                named; keys that the snapshot does not have stay. kv revert --last undoes it.
+
+                                  snapshot put-back backup.db /app/limit
+                                  snapshot put-back backup.db /app/ --prefix
+                                """)
+                        .arguments(SnapshotCommands.FILE, SnapshotContentCommands.KEY)
+                        .flags(SnapshotContentCommands.PREFIX)
+                        .runs(this::putBack));
+    }
+
+    private void diff(Invocation line) {
+        KeyRange range = KeyRange.prefix(Bytes.of(line.get(ONLY)));
+        try (SnapshotKeys keys = SnapshotKeys.open(folder.existing(line.get(SnapshotCommands.FILE)), range)) {
+            Optional<String> other = line.get(OTHER);
+            if (other.isEmpty()) {
+                print(line, keys, KeyChanges.at(connections.client().keys(), range, 0));
+                return;
+            }
+            try (SnapshotKeys later = SnapshotKeys.open(folder.existing(other.get()), range)) {
+                print(line, keys, later.pages());
+            }
+        }
+    }
+
+    private static void print(Invocation line, SnapshotKeys before, RangePages after) {
+        try (KeyChanges changes = new KeyChanges(before.pages(), after)) {
+            line.print(new KeyChangesView(changes, line.hex()));
+        }
+    }
+
+    private void putBack(Invocation line) {
+        SnapshotFile file = folder.existing(line.get(SnapshotCommands.FILE));
+        file.requireUnchanged();
+        KeyRange range = SnapshotContentCommands.range(line);
+        try (SnapshotKeys keys = SnapshotKeys.open(file, range)) {
+            keys.requireAny();
+            KeyChanges.Source changes = KeyChanges.fromNow(connections.client().keys(), range, keys::pages);
+            restore.run(line, List.of(changes.withoutDeletions()));
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.change.snapshot.SnapshotFolder;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** {@code snapshot hashkv|drill}: checks the data in a snapshot. */
+record SnapshotCheckCommands(SnapshotFolder folder, Supplier<RestoreDrill> drill) implements CommandGroup {
+
+    private static final Flag<Long> REVISION =
+            Flag.value("rev", ValueTypes.INT64, 0L, "maximum revision to hash (0: the newest)");
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                SnapshotCommands.command("snapshot hashkv", "Shows the hash of the key history in a snapshot")
+                        .details("""
+                                As etcdutl hashkv does it, but without writing to the file. It equals that of endpoint hashkv at
+                                the same revision and compact revision. Needs no cluster.
+
+                                  snapshot hashkv backup.db --rev 1200
+                                """)
+                        .arguments(SnapshotCommands.FILE)
+                        .flags(REVISION)
+                        .runs(this::hash),
+                SnapshotCommands.command("snapshot drill", "Tests a snapshot by restoring it into a temporary cluster")
+                        .details("""
+                                Starts one member on this machine, compares its hash and number of keys with the file, reports
+                                the time and deletes the member. Only this console can connect to it. Needs no cluster, and no
+                                password if authentication was on.
+
+                                  snapshot drill backup.db
+                                """)
+                        .arguments(SnapshotCommands.FILE)
+                        .runsUnlessDryRun(this::drill));
+    }
+
+    private void hash(Invocation line) {
+        line.print(new HistoryHashView(
+                folder.existing(line.get(SnapshotCommands.FILE)).historyHash(line.get(REVISION))));
+    }
+
+    private void drill(Invocation line) throws InterruptedException {
+
+        RestoreDrillView result = drill.get().run(folder.existing(line.get(SnapshotCommands.FILE)), line::note);
+        line.print(result);
+        result.requirePassed();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.change.snapshot.SnapshotFolder;
+import dev.quorate.format.snapshot.SnapshotContents;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.view.RangeView;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code snapshot inspect|ls|get}: shows what a snapshot contains. Needs no running etcd. */
+public final class SnapshotContentCommands implements CommandGroup {
+
+    private static final Argument<Optional<String>> BEGINNING =
+            Argument.optional("prefix", ValueTypes.BYTES, "what the keys begin with");
+    static final Argument<String> KEY =
+            Argument.required("key", ValueTypes.KEY, "the key, or what the keys begin with");
+    static final Flag<Boolean> PREFIX = Flag.bool("prefix", "all keys that begin with the key");
+    private static final Flag<Boolean> VALUE_ONLY =
+            Flag.bool("print-value-only", "write values without their keys, in the simple format");
+    private final SnapshotFolder folder;
+
+    public SnapshotContentCommands(SnapshotFolder folder) {
+        this.folder = folder;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                SnapshotCommands.command("snapshot inspect", "Shows what a snapshot says about its cluster")
+                        .details("""
+                                Members, users and roles, alarms, leases, versions, and how many keys there are by what they
+                                begin with. Needs no cluster.
+
+                                  snapshot inspect backup.db
+                                """)
+                        .arguments(SnapshotCommands.FILE)
+                        .runs(line -> line.print(new SnapshotContentsView(SnapshotContents.of(file(line))))),
+                SnapshotCommands.command("snapshot ls", "Lists the keys in a snapshot")
+                        .details("""
+                                Needs no cluster.
+
+                                  snapshot ls backup.db /registry/pods/
+                                """)
+                        .arguments(SnapshotCommands.FILE, BEGINNING)
+                        .runs(this::list),
+                SnapshotCommands.command("snapshot get", "Gets a key, or keys by their prefix, from a snapshot")
+                        .details("""
+                                As get does it from a cluster. Needs no cluster.
+
+                                  snapshot get backup.db /app/limit
+                                  snapshot get backup.db /app/ --prefix
+                                """)
+                        .arguments(SnapshotCommands.FILE, KEY)
+                        .flags(PREFIX, VALUE_ONLY)
+                        .runs(this::get));
+    }
+
+    private SnapshotFile file(Invocation line) {
+        return folder.existing(line.get(SnapshotCommands.FILE));
+    }
+
+    static KeyRange range(Invocation line) {
+        Bytes key = Bytes.of(line.get(KEY));
+        return line.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key);
+    }
+
+    private void list(Invocation line) {
+        KeyRange range = KeyRange.prefix(Bytes.of(line.get(BEGINNING).orElse("")));
+        try (SnapshotKeys keys = SnapshotKeys.open(file(line), range)) {
+            line.print(new SnapshotKeysView(keys.revision(), keys.names(), line.hex()));
+        }
+    }
+
+    private void get(Invocation line) {
+        RangeView.Lines lines = line.get(VALUE_ONLY) ? RangeView.Lines.VALUES : RangeView.Lines.KEYS_AND_VALUES;
+        try (SnapshotKeys keys = SnapshotKeys.open(file(line), range(line))) {
+            line.print(new RangeView(keys.pages(), lines, line.hex()));
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.adapter.etcd.Access.Permission;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.format.snapshot.KeyGroups;
+import dev.quorate.format.snapshot.SnapshotContents;
+import dev.quorate.format.snapshot.SnapshotStatus;
+import dev.quorate.format.store.StoredCluster;
+import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import dev.quorate.session.view.PermissionText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Shows what a snapshot contains, one fact per row. */
+record SnapshotContentsView(SnapshotContents contents) implements View {
+
+    @Override
+    public Tree tree() {
+        StoredCluster cluster = contents.cluster();
+        SnapshotStatus status = contents.status();
+        return Tree.fields()
+                .put("revision", status.revision())
+                .put("hash", Integer.toUnsignedLong(status.hash()))
+                .put("keys", status.liveKeys())
+                .put("entries", status.entries())
+                .put("size", status.totalSize())
+                .put("clusterVersion", version())
+                .put("storageVersion", storageVersion())
+                .put("raftIndex", cluster.consistentIndex())
+                .put("raftTerm", cluster.term())
+                .put(
+                        "members",
+                        Tree.array(cluster.members().stream().map(this::tree).toList()))
+                .put("auth", cluster.authentication())
+                .put(
+                        "users",
+                        Tree.array(cluster.users().stream()
+                                .map(SnapshotContentsView::tree)
+                                .toList()))
+                .put(
+                        "roles",
+                        Tree.array(
+                                cluster.roles().keySet().stream().map(Tree::of).toList()))
+                .put(
+                        "alarms",
+                        Tree.array(cluster.alarmTexts().stream().map(Tree::of).toList()))
+                .put("leases", cluster.leases())
+                .put(
+                        "prefixes",
+                        Tree.array(contents.groups().stream()
+                                .map(SnapshotContentsView::tree)
+                                .toList()))
+                .build();
+    }
+
+    private Tree tree(Member member) {
+        return Tree.fields()
+                .put("id", member.hexId())
+                .put("name", member.name())
+                .put(
+                        "peerURLs",
+                        Tree.array(member.peerUrls().stream().map(Tree::of).toList()))
+                .put(
+                        "clientURLs",
+                        Tree.array(member.clientUrls().stream().map(Tree::of).toList()))
+                .put("learner", member.learner())
+                .build();
+    }
+
+    private static Tree tree(StoredCluster.User user) {
+        return Tree.fields()
+                .put("name", user.name())
+                .put("roles", Tree.array(user.roles().stream().map(Tree::of).toList()))
+                .build();
+    }
+
+    private static Tree tree(KeyGroups.Group group) {
+        return Tree.fields()
+                .put("prefix", Tree.of(group.prefix().unsafeArray()))
+                .put("keys", group.keys())
+                .put("size", group.size())
+                .build();
+    }
+
+    private String version() {
+        return contents.cluster().clusterVersion().map(EtcdVersion::toString).orElse("");
+    }
+
+    private String storageVersion() {
+        return contents.status().storageVersion().map(EtcdVersion::toString).orElse("");
+    }
+
+    @Override
+    public boolean tabular() {
+        return true;
+    }
+
+    @Override
+    public Table table() {
+        List<List<String>> rows = new ArrayList<>();
+        addFigures(rows);
+        addCluster(rows);
+        for (KeyGroups.Group group : contents.groups()) {
+            String prefix = group.prefix().isEmpty() ? "keys without /" : "keys in " + shown(group);
+            rows.add(List.of(prefix, String.format(Locale.ROOT, "%,d, %s", group.keys(), ByteSize.text(group.size()))));
+        }
+        return Table.leftAligned(List.of("what", "value"), rows);
+    }
+
+    private static String shown(KeyGroups.Group group) {
+        return Quoting.shown(group.prefix().unsafeArray());
+    }
+
+    private void addFigures(List<List<String>> rows) {
+        SnapshotStatus status = contents.status();
+        rows.add(List.of("cluster version", version()));
+        status.storageVersion().ifPresent(version -> rows.add(List.of("storage version", version.toString())));
+        rows.add(List.of("revision", Long.toString(status.revision())));
+        rows.add(List.of("raft index", Long.toString(contents.cluster().consistentIndex())));
+        rows.add(List.of("hash", Integer.toHexString(status.hash())));
+        rows.add(List.of("size", ByteSize.text(status.totalSize())));
+        rows.add(List.of("keys", Long.toString(status.liveKeys())));
+        rows.add(List.of("leases", Long.toString(contents.cluster().leases())));
+    }
+
+    private void addCluster(List<List<String>> rows) {
+        StoredCluster cluster = contents.cluster();
+        for (Member member : cluster.members()) {
+            String role = member.learner() ? ", learner" : "";
+            rows.add(List.of(
+                    "member " + member.name(), member.hexId() + ", " + String.join(", ", member.peerUrls()) + role));
+        }
+        cluster.alarmTexts().forEach(alarm -> rows.add(List.of("alarm", alarm)));
+        rows.add(List.of("authentication", cluster.authentication() ? "on" : "off"));
+        cluster.users().forEach(user -> rows.add(List.of("user " + user.name(), String.join(", ", user.roles()))));
+        cluster.roles().forEach((role, permissions) -> rows.add(List.of("role " + role, text(permissions))));
+    }
+
+    private static String text(List<Permission> permissions) {
+        return permissions.stream()
+                .map(permission -> permission.type().name().toLowerCase(Locale.ROOT) + " "
+                        + PermissionText.cell(permission.range()))
+                .collect(Collectors.joining("; "));
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        table().rows().forEach(row -> out.line(String.join(": ", row)));
+    }
+
+    @Override
+    public void fields(LineSink out) {
+        table().writeFields(out);
+    }
+}

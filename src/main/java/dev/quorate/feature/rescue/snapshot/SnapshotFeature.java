@@ -1,0 +1,110 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.journal.LastSnapshot;
+import dev.quorate.change.snapshot.KeptSnapshot;
+import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.change.snapshot.SnapshotFolder;
+import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.feature.Feature;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.session.undo.KeyRestore;
+import dev.quorate.session.undo.UndoJournal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Commands that save, read, compare and restore snapshots. */
+public record SnapshotFeature(SharedServices shared) implements Feature {
+
+    @Override
+    public List<CommandGroup> commands() {
+        ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
+        UndoJournal journal = new UndoJournal(shared.home(), shared.sessions(), shared.clock());
+        return List.of(
+                new SnapshotCommands(
+                        saving(),
+                        new ManifestWriter(shared.sessions(), shared.connections(), shared.clock()),
+                        folder(),
+                        this::restoring),
+                new SnapshotCheckCommands(
+                        folder(), () -> new RestoreDrill(restoring(), shared.clients(), shared.home(), shared.clock())),
+                new SnapshotContentCommands(folder()),
+                new SnapshotChangeCommands(
+                        shared.connections(), new KeyRestore(shared.connections(), journal), folder()),
+                new SnapshotFolderCommands(locations(choice), new SnapshotCopier(shared.home()), shared.clock()),
+                new ScheduleCommands(choice, shared::operations, shared::clusterHosts, shared.clock()));
+    }
+
+    @Override
+    public Map<CompletionKind, Supplier<List<String>>> names() {
+        return Map.of(CompletionKind.SNAPSHOT, folder()::names);
+    }
+
+    /** Saves a verified snapshot of the cluster that {@code client} is connected to. */
+    public void save(EtcdClient client, Path file) throws InterruptedException {
+        saving().save(client, file, _ -> {});
+    }
+
+    /** The newest undamaged snapshot of {@code cluster} on this machine. */
+    public Optional<LastSnapshot> last(String cluster) {
+        return newestFirst(cluster)
+                .flatMap(snapshot -> ifUndamaged(snapshot).stream())
+                .findFirst();
+    }
+
+    /** When the newest snapshot of {@code cluster} on this machine was saved. It is not verified; empty if none can be read. */
+    public Optional<Instant> lastSaved(String cluster) {
+        try {
+            return newestFirst(cluster).findFirst().map(KeptSnapshot::saved);
+        } catch (OperatorException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Stream<KeptSnapshot> newestFirst(String cluster) {
+        Path folder = shared.home().cluster(cluster).resolve("snapshots");
+        return Files.isDirectory(folder)
+                ? new LocalStorage(folder).snapshots().stream().sorted(KeptSnapshot.NEWEST_FIRST)
+                : Stream.empty();
+    }
+
+    private SnapshotLocations locations(ClusterChoice choice) {
+        return new SnapshotLocations(
+                folder(),
+                choice,
+                settings -> shared.sshHosts().host(settings),
+                remote -> new RcloneStorage(shared.thisMachine(), remote, shared.home()));
+    }
+
+    /** Without a manifest, the time is that of the file, which may be a copy: only the revision tells what a restore loses. */
+    private static Optional<LastSnapshot> ifUndamaged(KeptSnapshot snapshot) {
+        try {
+            VerifiedSnapshot verified = VerifiedSnapshot.of(snapshot.file());
+            return Optional.of(new LastSnapshot(snapshot.file(), verified.saved(), verified.revision()));
+        } catch (OperatorException e) {
+            return Optional.empty();
+        }
+    }
+
+    private SnapshotSaver saving() {
+        return new SnapshotSaver(shared.sessions(), shared.connections());
+    }
+
+    private SnapshotFolder folder() {
+        return new SnapshotFolder(shared.home(), shared.sessions(), shared.clock());
+    }
+
+    private SnapshotRestorer restoring() {
+        return new SnapshotRestorer(shared.thisMachine(), shared.binaries());
+    }
+}

@@ -1,0 +1,131 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.change.snapshot.KeptSnapshot;
+import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.OnProtected;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.session.passphrase.SudoFlags;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** {@code snapshot list|prune|copy}: manages saved snapshots, here and elsewhere. */
+public final class SnapshotFolderCommands implements CommandGroup {
+
+    private static final Argument<Optional<String>> DIRECTORY = Argument.optional(
+            "directory",
+            ValueTypes.TEXT.named("directory").completing(CompletionKind.DIRECTORY),
+            "DIRECTORY, HOST:DIRECTORY or rclone:REMOTE:PATH (default: the cluster's on this machine)");
+    private static final Argument<String> SOURCE = Argument.required(
+            "snapshot",
+            ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
+            "FILE, HOST:FILE or rclone:REMOTE:FILE; the newest of a directory if it ends with / or :");
+    private static final Flag<Long> KEEP =
+            Flag.value("keep", ValueTypes.DECIMAL, 10L, "how many of the newest snapshots of each cluster stay");
+    static final Flag<Duration> WITHIN =
+            Flag.value("within", ValueTypes.DURATION, Duration.ZERO, "snapshots younger than this stay too: 7d");
+
+    private final SnapshotLocations locations;
+    private final SnapshotCopier copier;
+    private final Clock clock;
+
+    SnapshotFolderCommands(SnapshotLocations locations, SnapshotCopier copier, Clock clock) {
+        this.locations = locations;
+        this.copier = copier;
+        this.clock = clock;
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                command("snapshot list", "Lists saved snapshots, the newest first")
+                        .details("""
+                                With what was known when each was saved. For those in the cluster's directory on this machine,
+                                other commands need only the name. MEMBER: is the directory of that member's schedule.
+
+                                  snapshot list etcd1:
+                                  snapshot list rclone:s3:backups/prod
+                                """)
+                        .arguments(DIRECTORY)
+                        .runs(this::list),
+                command("snapshot copy", "Copies a snapshot to or from a host or S3, and verifies it")
+                        .details("""
+                                The manifest is copied too, and no snapshot is overwritten. S3 and other storage need rclone on
+                                this machine, with a remote made by 'rclone config'.
+
+                                  snapshot copy etcd1:
+                                  snapshot copy backup.db ops@vault:/srv/etcd
+                                  snapshot copy rclone:s3:backups/prod/ .
+                                """)
+                        .effect(Effect.WRITES)
+                        .onProtected(OnProtected.RUNS)
+                        .arguments(SOURCE, DIRECTORY)
+                        .longRunning()
+                        .runs(this::copy),
+                command("snapshot prune", "Deletes old snapshots, keeping the newest")
+                        .details("""
+                                Shows which, asks, and verifies the newest first. Files without a manifest stay, and so do
+                                snapshots with a higher revision than the newest, as after a loss of data.
+
+                                  snapshot prune --keep 10 --within 7d
+                                  snapshot prune rclone:s3:backups/prod --within 30d
+                                """)
+                        .effect(Effect.DESTROYS)
+                        .onProtected(OnProtected.RUNS)
+                        .arguments(DIRECTORY)
+                        .flags(KEEP, WITHIN)
+                        .runs(this::prune));
+    }
+
+    private static CommandSpec.Builder command(String words, String summary) {
+        return CommandSpec.named(words, summary)
+                .group(SnapshotCommands.GROUP)
+                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+    }
+
+    private void list(Invocation line) throws InterruptedException {
+        SnapshotStorage storage = locations.directory(line.get(DIRECTORY));
+        line.print(new KeptSnapshotsView(storage, storage.newestFirst()));
+    }
+
+    private void copy(Invocation line) throws InterruptedException {
+        SnapshotLocations.Found source = locations.snapshot(line.get(SOURCE));
+        SnapshotStorage target = locations.directory(line.get(DIRECTORY));
+        String route =
+                source.location() + " to " + target.location(source.snapshot().name());
+        if (line.dryRun()) {
+            line.note("would copy " + route);
+            return;
+        }
+        line.note("copying " + route);
+        copier.copy(source, target);
+        line.print(new KeptSnapshotsView(target, List.of(source.snapshot())));
+    }
+
+    private void prune(Invocation line) throws InterruptedException {
+        SnapshotStorage storage = locations.directory(line.get(DIRECTORY));
+        Retention retention =
+                new Retention(Math.toIntExact(Math.clamp(line.get(KEEP), 1, 1_000_000)), line.get(WITHIN));
+        List<KeptSnapshot> expired = retention.expired(storage.newestFirst(), clock.instant());
+        String names = expired.stream().map(KeptSnapshot::name).collect(Collectors.joining(", "));
+        if (expired.isEmpty() || line.dryRun()) {
+            line.note(expired.isEmpty() ? "nothing to delete" : "would delete " + names);
+            return;
+        }
+        new Confirmation(line).of(new Risk.Disruption("will delete " + names));
+        copier.verifyNewest(storage, expired);
+        storage.deleteAll(expired);
+        line.print(new KeptSnapshotsView(storage, expired));
+    }
+}

@@ -1,0 +1,94 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.change.snapshot.RestoreRequest;
+import dev.quorate.change.snapshot.RestoreTool;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.format.snapshot.SnapshotFile.Inspection;
+import dev.quorate.format.snapshot.SnapshotStatus;
+import dev.quorate.kernel.output.ByteSize;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Restores snapshots on this machine. */
+public final class SnapshotRestorer {
+
+    private final Host host;
+    private final EtcdBinaries binaries;
+
+    public SnapshotRestorer(Host host, EtcdBinaries binaries) {
+        this.host = host;
+        this.binaries = binaries;
+    }
+
+    /** A restore that is ready to run: the file is complete, the directories are free, and {@code tool} can restore it. */
+    record Prepared(RestoreRequest request, RestorePaths places, RestoreTool tool, SnapshotStatus snapshot) {
+
+        /** Describes the restore: {@code revision 7, 25 kB, into etcd1.etcd with etcdutl 3.5.30}. */
+        String described() {
+            return "revision " + snapshot.revision() + ", " + ByteSize.text(snapshot.totalSize()) + ", into "
+                    + request.places().data() + " with " + tool.name();
+        }
+    }
+
+    /** @throws OperatorException if the file is damaged, a directory is not free, or there is no suitable tool */
+    Prepared prepare(RestoreRequest request) throws InterruptedException {
+        RestorePaths places = new RestorePaths(host, request.places());
+        places.requireFree();
+        Inspection snapshot = verified(request);
+        return new Prepared(request, places, tool(request, snapshot.clusterVersion()), snapshot.status());
+    }
+
+    /** @throws OperatorException if the tool fails; incomplete files are deleted then */
+    void run(Prepared restore) throws InterruptedException {
+        boolean done = false;
+        try {
+            restore.tool().restore(host, restore.request());
+            done = true;
+        } catch (OperatorException e) {
+            throw new OperatorException(
+                    e.failure().withHint("nothing was restored, and incomplete files were removed"), e);
+        } finally {
+            if (!done) {
+                restore.places().clear();
+            }
+        }
+    }
+
+    private static Inspection verified(RestoreRequest request) {
+        SnapshotFile file = SnapshotFile.existing(request.file().toString());
+        if (!request.skipHashCheck()) {
+            file.checkedDigest();
+        }
+        return file.inspect();
+    }
+
+    private RestoreTool tool(RestoreRequest request, Optional<EtcdVersion> from) throws InterruptedException {
+        Optional<RestoreTool> found = found(request, from);
+        if (found.isPresent()) {
+            return found.get();
+        }
+        binaries.obtain(Optional.empty());
+        return found(request, from)
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.ERROR,
+                        "there is no etcdutl" + (request.bumps() ? " of 3.5.10 or newer" : "") + " on this machine",
+                        "put etcdutl on PATH: it comes with etcd 3.5 and newer"));
+    }
+
+    private Optional<RestoreTool> found(RestoreRequest request, Optional<EtcdVersion> from)
+            throws InterruptedException {
+        List<RestoreTool> tools = new ArrayList<>();
+        for (Path directory : binaries.directories()) {
+            RestoreTool.in(directory, host).ifPresent(tools::add);
+        }
+        return RestoreTool.best(
+                tools.stream().filter(tool -> tool.bumps() || !request.bumps()).toList(), from);
+    }
+}

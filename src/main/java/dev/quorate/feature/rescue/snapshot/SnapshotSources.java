@@ -1,0 +1,137 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.Reply;
+import dev.quorate.session.health.MemberHashes;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Finds the best members to take a snapshot from. */
+final class SnapshotSources {
+
+    /** Extra time after the dial timeout, in which the reason arrives why a member cannot be reached. */
+    private static final Duration TO_SAY_WHY = Duration.ofSeconds(1);
+
+    private final EtcdClient client;
+    private final Timeouts timeouts;
+
+    /**
+     * @param timeouts the dial timeout limits the first query of all members; if none responds, they are queried again until
+     *     the command timeout
+     */
+    SnapshotSources(EtcdClient client, Timeouts timeouts) {
+        this.client = client;
+        this.timeouts = timeouts;
+    }
+
+    /**
+     * The members that respond, best first.
+     *
+     * @param note receives a message for each member that does not respond
+     * @throws OperatorException if no member responds
+     */
+    List<SnapshotSource> answering(Consumer<String> note) throws InterruptedException {
+        List<Reply<EndpointStatus>> replies = replies();
+        List<Reply<EndpointStatus>> answers = answered(replies);
+        if (answers.isEmpty()) {
+            throw new OperatorException(replies.getFirst().failure().orElseThrow());
+        }
+        for (Reply<EndpointStatus> reply : replies) {
+            reply.failure().ifPresent(failure -> note.accept("skipping " + reply.endpoint() + ": " + failure.what()));
+        }
+        return SnapshotSource.ranked(consistent(sources(answers), note));
+    }
+
+    /** Leaves out members whose data differs from that of the majority. Without a majority, any snapshot is better than none. */
+    private List<SnapshotSource> consistent(List<SnapshotSource> sources, Consumer<String> note)
+            throws InterruptedException {
+        Map<Endpoint, EndpointStatus> members = new LinkedHashMap<>();
+        sources.forEach(source -> members.put(source.endpoint(), source.status()));
+        MemberHashes hashes = MemberHashes.of(client, members, timeouts.command());
+        List<Endpoint> outvoted = hashes.outvoted();
+        outvoted.forEach(
+                endpoint -> note.accept("skipping " + endpoint + ": its data differs from that of the majority"));
+        if (hashes.differ()) {
+            note.accept(
+                    "warning: members have different data at revision " + hashes.differingRevision() + "; run recover");
+        }
+        return sources.stream()
+                .filter(source -> !outvoted.contains(source.endpoint()))
+                .toList();
+    }
+
+    private List<Reply<EndpointStatus>> replies() throws InterruptedException {
+        Function<Endpoint, EndpointStatus> call =
+                endpoint -> client.maintenance().status(endpoint);
+        Duration first = timeouts.dial().plus(TO_SAY_WHY);
+        List<Reply<EndpointStatus>> replies = EndpointQuery.ask(client.endpoints(), first, call);
+        Duration left = timeouts.command().minus(first);
+        if (!answered(replies).isEmpty() || !left.isPositive()) {
+            return replies;
+        }
+        List<Endpoint> hopeful = EndpointQuery.hopeful(client, replies);
+        return EndpointQuery.updated(replies, first, EndpointQuery.ask(hopeful, left, call));
+    }
+
+    private static List<Reply<EndpointStatus>> answered(List<Reply<EndpointStatus>> replies) {
+        return replies.stream().filter(reply -> reply.value().isPresent()).toList();
+    }
+
+    private List<SnapshotSource> sources(List<Reply<EndpointStatus>> answers) {
+        Map<Long, String> names = names();
+        Set<Long> alarmed = alarmed();
+        return answers.stream()
+                .flatMap(reply -> reply.value().stream().map(status -> {
+                    long id = status.header().memberId();
+                    return new SnapshotSource(
+                            reply.endpoint(), names.getOrDefault(id, ""), status, alarmed.contains(id));
+                }))
+                .toList();
+    }
+
+    /** The member names by ID. Errors are ignored, because a snapshot is needed most when something is wrong. */
+    private Map<Long, String> names() {
+        Map<Long, String> names = new HashMap<>();
+        try {
+            for (Member member : client.membership().list(false).members()) {
+                names.put(member.id(), member.name());
+            }
+        } catch (OperatorException e) {
+            requireNoInterruption(e);
+        }
+        return names;
+    }
+
+    private Set<Long> alarmed() {
+        Set<Long> members = new HashSet<>();
+        try {
+            for (Alarm alarm : client.maintenance().alarms().alarms()) {
+                members.add(alarm.memberId());
+            }
+        } catch (OperatorException e) {
+            requireNoInterruption(e);
+        }
+        return members;
+    }
+
+    private static void requireNoInterruption(OperatorException thrown) {
+        if (thrown.failure().exitCode() == ExitCode.INTERRUPTED) {
+            throw thrown;
+        }
+    }
+}

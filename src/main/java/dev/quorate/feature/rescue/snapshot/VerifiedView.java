@@ -1,0 +1,82 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.format.snapshot.SnapshotStatus;
+import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.GoText;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import java.util.List;
+
+/** A snapshot that passed verification. */
+record VerifiedView(String file, String sha256, SnapshotFile.Inspection inspection) implements View {
+
+    private String version() {
+        return inspection.clusterVersion().map(Object::toString).orElse("");
+    }
+
+    private String storageVersion() {
+        return inspection.status().storageVersion().map(Object::toString).orElse("");
+    }
+
+    @Override
+    public Tree tree() {
+        SnapshotStatus status = inspection.status();
+        return Tree.fields()
+                .put("file", file)
+                .put("sha256", sha256)
+                .put("hash", Integer.toUnsignedLong(status.hash()))
+                .put("revision", status.revision())
+                .put("totalKey", status.totalKeys())
+                .put("totalSize", status.totalSize())
+                .put("pages", inspection.pages())
+                .put("clusterVersion", version())
+                .put("storageVersion", storageVersion())
+                .build();
+    }
+
+    @Override
+    public Table table() {
+        SnapshotStatus status = inspection.status();
+        return new Table(
+                List.of(
+                        "file",
+                        "revision",
+                        "total keys",
+                        "total size",
+                        "cluster version",
+                        "storage version",
+                        "SHA-256"),
+                List.of(List.of(
+                        file,
+                        Long.toString(status.revision()),
+                        Long.toString(status.totalKeys()),
+                        ByteSize.text(status.totalSize()),
+                        version(),
+                        storageVersion(),
+                        sha256)));
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        SnapshotStatus status = inspection.status();
+        out.line(file + " is whole: revision " + status.revision() + ", " + status.totalKeys() + " keys, "
+                + ByteSize.text(status.totalSize()) + ", SHA-256 " + sha256);
+    }
+
+    @Override
+    public void fields(LineSink out) {
+        SnapshotStatus status = inspection.status();
+        out.line("\"File\" : " + GoText.quote(file));
+        out.line("\"SHA256\" : " + GoText.quote(sha256));
+        out.line("\"Hash\" : " + Integer.toUnsignedString(status.hash()));
+        out.line("\"Revision\" : " + status.revision());
+        out.line("\"Keys\" : " + status.totalKeys());
+        out.line("\"Size\" : " + status.totalSize());
+        out.line("\"Pages\" : " + inspection.pages());
+        out.line("\"ClusterVersion\" : " + GoText.quote(version()));
+        out.line("\"StorageVersion\" : " + GoText.quote(storageVersion()));
+    }
+}

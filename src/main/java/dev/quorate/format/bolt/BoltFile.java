@@ -1,0 +1,164 @@
+package dev.quorate.format.bolt;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SeekableByteChannel;
+import java.util.Optional;
+
+/** Reads the pages of a database file. */
+final class BoltFile implements AutoCloseable {
+
+    /** The smallest and largest possible page size. bbolt uses the page size of the operating system that created the file. */
+    private static final int SMALLEST_PAGE = 1 << 9;
+
+    private static final int LARGEST_PAGE = 1 << 16;
+
+    /**
+     * Maximum size of a page with its overflow pages, in bytes. It is far larger than any entry or free list of etcd, and
+     * fits into memory.
+     */
+    private static final long LARGEST_RUN = 128L << 20;
+
+    private final SeekableByteChannel channel;
+    private final Meta meta;
+
+    private BoltFile(SeekableByteChannel channel, Meta meta) {
+        this.channel = channel;
+        this.meta = meta;
+    }
+
+    /**
+     * Uses the newer of the valid meta pages of {@code channel}, which is closed with this file, or if this fails.
+     *
+     * @throws DamagedException if neither meta page is valid, or the file is truncated
+     */
+    static BoltFile open(SeekableByteChannel channel) throws IOException, DamagedException {
+        try {
+            return new BoltFile(channel, meta(channel));
+        } catch (IOException | DamagedException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    Meta meta() {
+        return meta;
+    }
+
+    private static Meta meta(SeekableByteChannel channel) throws IOException, DamagedException {
+        long size = channel.size();
+        if (size == 0) {
+            throw new DamagedException("is empty");
+        }
+        Optional<Meta> found = newest(channel);
+        if (found.isEmpty()) {
+            throw new DamagedException(withoutMeta(channel));
+        }
+        Meta newest = found.get();
+        if (newest.pages() < 2 || newest.pages() > Integer.MAX_VALUE) {
+            throw new DamagedException("says that it has " + newest.pages() + " pages");
+        }
+        if (newest.size() > size) {
+            throw new DamagedException("is truncated: it has " + size + " bytes of " + newest.size());
+        }
+        return newest;
+    }
+
+    private static String withoutMeta(SeekableByteChannel channel) throws IOException {
+        byte[] head = new byte[(int) Math.min(channel.size(), Meta.END)];
+        read(channel, ByteBuffer.wrap(head), 0);
+        if (!Meta.begins(head)) {
+            return "is not an etcd database";
+        }
+        if (head.length < Meta.END) {
+            return "is truncated: it ends within its first page, after " + head.length + " bytes";
+        }
+        int version = Meta.version(head);
+        return version == Meta.VERSION
+                ? "is damaged: neither of its first two pages is whole"
+                : "is a database of format " + version + ", and etcd's have format " + Meta.VERSION;
+    }
+
+    private static Optional<Meta> newest(SeekableByteChannel channel) throws IOException {
+        Optional<Meta> first = metaAt(channel, 0).filter(meta -> plausible(meta.pageSize()));
+        if (first.isPresent()) {
+            Optional<Meta> second = metaAt(channel, first.get().pageSize())
+                    .filter(meta -> meta.pageSize() == first.get().pageSize());
+            boolean newer = second.filter(
+                            meta -> meta.transaction() > first.get().transaction())
+                    .isPresent();
+            return newer ? second : first;
+        }
+        for (int pageSize = SMALLEST_PAGE; pageSize <= LARGEST_PAGE; pageSize *= 2) {
+            int expected = pageSize;
+            Optional<Meta> second = metaAt(channel, pageSize).filter(meta -> meta.pageSize() == expected);
+            if (second.isPresent()) {
+                return second;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean plausible(int pageSize) {
+        return pageSize >= SMALLEST_PAGE && pageSize <= LARGEST_PAGE && Integer.bitCount(pageSize) == 1;
+    }
+
+    private static Optional<Meta> metaAt(SeekableByteChannel channel, long position) throws IOException {
+        if (channel.size() < position + Meta.END) {
+            return Optional.empty();
+        }
+        byte[] bytes = new byte[Meta.END];
+        read(channel, ByteBuffer.wrap(bytes), position);
+        return Meta.in(bytes);
+    }
+
+    /** Reads page {@code id} with its overflow pages. */
+    Page page(long id) throws IOException, DamagedException {
+        if (id < 2 || id >= meta.pages()) {
+            throw new DamagedException("refers to page " + id + " of " + meta.pages());
+        }
+        long position = id * meta.pageSize();
+        byte[] bytes = new byte[meta.pageSize()];
+        read(channel, ByteBuffer.wrap(bytes), position);
+        Page page = new Page(bytes, 0);
+        if (page.id() != id) {
+            throw new DamagedException("has page " + page.id() + " where page " + id + " should be");
+        }
+        return page.overflow() == 0 ? page : whole(page, id, position);
+    }
+
+    private Page whole(Page page, long id, long position) throws IOException, DamagedException {
+        long size = (page.overflow() + 1) * meta.pageSize();
+        if (id + page.overflow() >= meta.pages() || size > LARGEST_RUN) {
+            throw new DamagedException("has a page " + id + " of " + size + " bytes");
+        }
+        byte[] bytes = new byte[(int) size];
+        read(channel, ByteBuffer.wrap(bytes), position);
+        return new Page(bytes, 0);
+    }
+
+    /** The offset of {@code slice} in the file, computed from the page ID that its page begins with. */
+    long position(Slice slice) {
+        return new Page(slice.page(), 0).id() * meta.pageSize() + slice.offset();
+    }
+
+    byte[] read(long position, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        read(channel, ByteBuffer.wrap(bytes), position);
+        return bytes;
+    }
+
+    private static void read(SeekableByteChannel channel, ByteBuffer target, long position) throws IOException {
+        channel.position(position);
+        while (target.hasRemaining()) {
+            if (channel.read(target) < 0) {
+                throw new IOException("the file ended while it was read");
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}

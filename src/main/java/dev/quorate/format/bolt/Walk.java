@@ -1,0 +1,169 @@
+package dev.quorate.format.bolt;
+
+import dev.quorate.format.bolt.BoltDatabase.Visitor;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Walks through a database once, and checks it. */
+final class Walk {
+
+    private static final int BUCKET_HEADER = 16;
+
+    private final BoltFile file;
+    private final Visitor visitor;
+    private final WalkLimits limits;
+    private final BitSet used = new BitSet();
+
+    Walk(BoltFile file, Visitor visitor) {
+        this.file = file;
+        this.limits = new WalkLimits(file.meta().size());
+        this.visitor = visitor;
+    }
+
+    /** Handles each entry of a bucket. */
+    @FunctionalInterface
+    private interface Each {
+        void take(Page.Entry entry) throws IOException, DamagedException;
+    }
+
+    void run() throws IOException, DamagedException {
+        try {
+            buckets(bucket -> new Bucket(this::entry).page(root(bucket.value())));
+            free();
+        } catch (IndexOutOfBoundsException e) {
+            throw new DamagedException("has " + e.getMessage());
+        }
+    }
+
+    /** See {@link BoltDatabase#skim}. */
+    void skim(String large) throws IOException, DamagedException {
+        try {
+            buckets(bucket -> {
+                if (bucket.key().is(large)) {
+                    last(root(bucket.value()));
+                } else {
+                    new Bucket(this::entry).page(root(bucket.value()));
+                }
+            });
+        } catch (IndexOutOfBoundsException e) {
+            throw new DamagedException("has " + e.getMessage());
+        }
+    }
+
+    private void buckets(Each each) throws IOException, DamagedException {
+        List<Page.Entry> buckets = new ArrayList<>();
+        new Bucket(buckets::add).pages(file.meta().root());
+        for (Page.Entry bucket : buckets) {
+            require(bucket.bucket(), "has an entry " + bucket.key().shortText() + " outside of any bucket");
+            visitor.bucket(bucket.key());
+            each.take(bucket);
+        }
+    }
+
+    /** The root page of a bucket. For a small bucket it is stored inline, after the bucket's header. */
+    private Page root(Slice header) throws IOException, DamagedException {
+        require(header.length() >= BUCKET_HEADER, "has a bucket without a root");
+        long root = Long.reverseBytes(header.number());
+        if (root != 0) {
+            return use(root);
+        }
+        require(header.length() >= BUCKET_HEADER + Page.HEADER, "has a bucket without a page");
+        return new Page(header.page(), header.offset() + BUCKET_HEADER);
+    }
+
+    private void last(Page root) throws IOException, DamagedException {
+        Page page = root;
+        while (page.kind() == Page.BRANCH && page.count() > 0) {
+            page = use(page.child(page.count() - 1));
+        }
+        if (page.kind() == Page.LEAF && page.count() > 0) {
+            entry(page.entry(page.count() - 1));
+        }
+    }
+
+    /** Visits an entry. A nested bucket is visited as an entry without a value, as in bbolt; etcd has no nested buckets. */
+    private void entry(Page.Entry entry) throws IOException, DamagedException {
+        if (entry.bucket()) {
+            visitor.entry(entry.key(), new Slice(entry.value().page(), 0, 0));
+            new Bucket(this::entry).page(root(entry.value()));
+            return;
+        }
+        visitor.entry(entry.key(), entry.value());
+    }
+
+    private void free() throws IOException, DamagedException {
+        if (file.meta().freelist() == Meta.NO_FREELIST) {
+            return;
+        }
+        Page list = use(file.meta().freelist());
+        require(list.kind() == Page.FREELIST, "has no list of free pages where it should be");
+        for (long page : list.freePages()) {
+            boolean known = page >= 2 && page < file.meta().pages();
+            require(known && !used.get((int) page), "has page " + page + " both free and in use");
+            used.set((int) page);
+        }
+        int lost = used.nextClearBit(2);
+        require(lost >= file.meta().pages(), "has page " + lost + " neither free nor in use");
+    }
+
+    private Page use(long id) throws IOException, DamagedException {
+        Page page = file.page(id);
+        for (int part = (int) id; part <= id + page.overflow(); part++) {
+            require(!used.get(part), "uses page " + part + " twice");
+            used.set(part);
+        }
+        return page;
+    }
+
+    private static void require(boolean good, String otherwise) throws DamagedException {
+        if (!good) {
+            throw new DamagedException(otherwise);
+        }
+    }
+
+    /** Walks the tree of one bucket, and checks that its keys are in ascending order. */
+    private final class Bucket {
+        private final Each each;
+        private @Nullable Slice last;
+
+        Bucket(Each each) {
+            this.each = each;
+        }
+
+        void pages(long root) throws IOException, DamagedException {
+            page(use(root));
+        }
+
+        void page(Page page) throws IOException, DamagedException {
+            require(page.holdsItsElements(), "has a page " + page.id() + " with more entries than fit");
+            limits.enter(page);
+            switch (page.kind()) {
+                case Page.LEAF -> leaf(page);
+                case Page.BRANCH -> branch(page);
+                default -> throw new DamagedException("has a page " + page.id() + " of unknown kind " + page.kind());
+            }
+            limits.leave(page);
+        }
+
+        private void leaf(Page page) throws IOException, DamagedException {
+            for (int i = 0; i < page.count(); i++) {
+                Page.Entry entry = page.entry(i);
+                limits.take(entry);
+                require(last == null || last.compareTo(entry.key()) < 0, "has keys out of order on page " + page.id());
+                last = entry.key();
+                each.take(entry);
+            }
+        }
+
+        private void branch(Page page) throws IOException, DamagedException {
+            for (int i = 0; i < page.count(); i++) {
+                Slice first = page.childKey(i);
+                require(last == null || last.compareTo(first) < 0, "has keys out of order on page " + page.id());
+                pages(page.child(i));
+            }
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.quorate.format.datadir;
+
+import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The files of this machine, for a copy of a data directory. */
+final class CopiedFiles implements DirectoryFiles {
+
+    @Override
+    public List<String> names(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public SeekableByteChannel open(Path file) throws IOException {
+        return Files.newByteChannel(file);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.quorate.format.datadir;
+
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * The data directory of a member.
+ *
+ * @param database empty if it is missing or cannot be read
+ * @param damage what is wrong with the log or the database, naming it: {@code member/snap/db is truncated}; empty if etcd can
+ *     start with the directory
+ */
+public record DataDirectory(MemberLog log, Optional<MemberDatabase> database, Optional<String> damage) {
+
+    /**
+     * The directory to recover a cluster from first: one that etcd can start with, and of those the one with the highest last
+     * log term, then last log index, then consistent index. It has every write that any of the members has and that was
+     * acknowledged.
+     */
+    public static final Comparator<DataDirectory> BEST_FIRST = Comparator.comparing(DataDirectory::startable)
+            .thenComparing(directory -> directory.log().last())
+            .thenComparingLong(DataDirectory::consistentIndex)
+            .reversed();
+
+    /** Whether etcd can start with it. */
+    public boolean startable() {
+        return damage.isEmpty();
+    }
+
+    public long memberId() {
+        return log.memberId();
+    }
+
+    public long clusterId() {
+        return log.clusterId();
+    }
+
+    public long lastTerm() {
+        return log.last().term();
+    }
+
+    public long lastIndex() {
+        return log.last().index();
+    }
+
+    public long commitIndex() {
+        return log.commitIndex();
+    }
+
+    /** The index of the last entry that was applied to the database; 0 without one. */
+    public long consistentIndex() {
+        return database.map(found -> found.cluster().consistentIndex()).orElse(0L);
+    }
+
+    /** Number of voting members that the cluster had, according to the database; 0 without one. */
+    public int voters() {
+        return database.stream()
+                .flatMap(found -> found.cluster().members().stream())
+                .mapToInt(member -> member.learner() ? 0 : 1)
+                .sum();
+    }
+
+    /** Whether its member is a learner, according to the database. */
+    public boolean isLearner() {
+        return database.stream()
+                .flatMap(found -> found.cluster().members().stream())
+                .anyMatch(member -> member.id() == memberId() && member.learner());
+    }
+
+    /** The revision of the database, without what the log has on top of it; 0 without a database. */
+    public long revision() {
+        return database.map(MemberDatabase::revision).orElse(0L);
+    }
+
+    /**
+     * The highest revision that etcd can reach by applying the rest of the log: each entry adds at most one. It is the exact
+     * one where all of them are writes.
+     */
+    public long highestRevision() {
+        return revision() + Math.max(0, lastIndex() - consistentIndex());
+    }
+
+    /** The revision that etcd reaches by applying the rest of the log: {@code 15}, or {@code 10 or later (at most 15)}. */
+    public String reachedRevision() {
+        return highestRevision() == revision()
+                ? Long.toString(revision())
+                : "%d or later (at most %d)".formatted(revision(), highestRevision());
+    }
+}

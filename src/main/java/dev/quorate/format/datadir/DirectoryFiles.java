@@ -1,0 +1,16 @@
+package dev.quorate.format.datadir;
+
+import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Read access to the files of a data directory, wherever it is. */
+public interface DirectoryFiles {
+
+    /** The names in a directory, sorted; empty if it does not exist. */
+    List<String> names(Path directory) throws IOException, InterruptedException;
+
+    /** Opens a file, which must exist, for reading. */
+    SeekableByteChannel open(Path file) throws IOException, InterruptedException;
+}

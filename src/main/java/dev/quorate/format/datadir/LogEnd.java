@@ -1,0 +1,92 @@
+package dev.quorate.format.datadir;
+
+import dev.quorate.format.bolt.Slice;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/**
+ * Where a write-ahead log ends.
+ *
+ * @param file its last file
+ * @param position in that file, in bytes
+ * @param checksum of all records before it
+ */
+public record LogEnd(Path file, long position, int checksum) {
+
+    static final LogEnd NONE = new LogEnd(Path.of(""), 0, 0);
+
+    private static final int ENTRY = 2;
+    private static final int STATE = 3;
+    private static final int CONFIGURATION_CHANGE = 1;
+    private static final int ADD_VOTER = 0;
+    private static final int LONGEST_VARINT = 10;
+
+    /** A record with this state, followed by the zeros that end a log. */
+    byte[] record(long term, long vote, long commitIndex) {
+        return terminated(frame(STATE, numbers(term, vote, commitIndex), new SeededChecksum(checksum)));
+    }
+
+    /**
+     * An entry at {@code index} that promotes {@code member}, a state that commits it, and the zeros that end a log. See
+     * {@code Entry} and {@code ConfChange} in {@code raftpb/raft.proto}, and etcd's {@code membership.ConfigChangeContext}.
+     */
+    byte[] promotion(long member, long term, long vote, long index) {
+        String context = "{\"id\":%s,\"isPromote\":true}".formatted(Long.toUnsignedString(member));
+        byte[] change = message(context.getBytes(StandardCharsets.UTF_8), 0, ADD_VOTER, member);
+        SeededChecksum sum = new SeededChecksum(checksum);
+        return terminated(
+                frame(ENTRY, message(change, CONFIGURATION_CHANGE, term, index), sum),
+                frame(STATE, numbers(term, vote, index), sum));
+    }
+
+    private static byte[] terminated(byte[]... frames) {
+        var bytes = new ByteArrayOutputStream();
+        Stream.of(frames).forEach(bytes::writeBytes);
+        bytes.writeBytes(new byte[Long.BYTES]);
+        return bytes.toByteArray();
+    }
+
+    /** A record with its length and padding. Adds {@code content} to {@code sum}. */
+    private static byte[] frame(int type, byte[] content, SeededChecksum sum) {
+        sum.update(new Slice(content, 0, content.length));
+        byte[] record = message(content, type, Integer.toUnsignedLong(sum.value()));
+        int padding = -record.length & 7;
+        long length = record.length | (padding == 0 ? 0 : (0x80L | padding) << 56);
+        return ByteBuffer.allocate(Long.BYTES + record.length + padding)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(length)
+                .put(record)
+                .array();
+    }
+
+    /** A protobuf message whose fields are {@code values} and then {@code last}, which must have fewer than 128 bytes. */
+    private static byte[] message(byte[] last, long... values) {
+        var message = new ByteArrayOutputStream();
+        message.writeBytes(numbers(values));
+        message.write(values.length + 1 << 3 | 2);
+        message.write(last.length);
+        message.writeBytes(last);
+        return message.toByteArray();
+    }
+
+    /** A protobuf message whose fields are numbers, from 1 on. */
+    private static byte[] numbers(long... values) {
+        ByteBuffer message = ByteBuffer.allocate(values.length * (1 + LONGEST_VARINT));
+        for (int i = 0; i < values.length; i++) {
+            message.put((byte) (i + 1 << 3));
+            long rest = values[i];
+            while ((rest & ~0x7fL) != 0) {
+                message.put((byte) (rest & 0x7f | 0x80));
+                rest >>>= 7;
+            }
+            message.put((byte) rest);
+        }
+        byte[] bytes = new byte[message.position()];
+        message.flip().get(bytes);
+        return bytes;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.quorate.format.datadir;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The raft snapshots of a member. It starts from the newest, and needs a database that has applied all entries up to it.
+ *
+ * @param names of the files in {@code member/snap}
+ */
+public record RaftSnapshots(List<String> names) {
+
+    /** etcd names the file after the term and the index. */
+    private static final Pattern NAME = Pattern.compile("\\p{XDigit}{16}-(\\p{XDigit}{16})\\.snap");
+
+    /** The log index of the newest snapshot that is not after {@code limit}; 0 if there is none. */
+    public long newestIndex(long limit) {
+        return names.stream()
+                .map(NAME::matcher)
+                .filter(Matcher::matches)
+                .mapToLong(name -> Long.parseUnsignedLong(name.group(1), 16))
+                .filter(index -> index <= limit)
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * Why etcd cannot start with {@code database} ({@code RecoverSnapshotBackend} in etcd). It leaves an empty one behind
+     * when it is started without any. The database of a snapshot from the leader may still have its temporary name.
+     */
+    Optional<String> mismatch(MemberLog log, MemberDatabase database) {
+        long needed = newestIndex(log.commitIndex());
+        long applied = database.cluster().consistentIndex();
+        return applied >= needed || names.contains("%016x.snap.db".formatted(needed))
+                ? Optional.empty()
+                : Optional.of(
+                        "the database ends at index %d, but the log continues from %d".formatted(applied, needed));
+    }
+}

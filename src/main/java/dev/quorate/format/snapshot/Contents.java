@@ -1,0 +1,74 @@
+package dev.quorate.format.snapshot;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.format.bolt.BoltDatabase;
+import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.bolt.Slice;
+import dev.quorate.format.store.StoredKeys;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * Computes what {@code etcdutl snapshot status} reports about a snapshot: the CRC-32C of all bucket names, keys and values
+ * in order, the revision of the newest key, the number of entries in all buckets, and the number of live keys.
+ */
+public final class Contents implements BoltDatabase.Visitor {
+
+    private static final int LONGEST_VERSION = 40;
+
+    private final CRC32C hash = new CRC32C();
+    private final LiveKeys live = new LiveKeys();
+    private boolean hasKeys;
+    private boolean amongKeys;
+    private boolean aboutCluster;
+    private boolean aboutDatabase;
+    private long revision;
+    private long entries;
+    private String clusterVersion = "";
+    private String storageVersion = "";
+
+    @Override
+    public void bucket(Slice name) {
+        amongKeys = name.is("key");
+        aboutCluster = name.is("cluster");
+        aboutDatabase = name.is("meta");
+        hasKeys |= amongKeys;
+        name.addTo(hash);
+    }
+
+    @Override
+    public void entry(Slice key, Slice value) throws DamagedException {
+        key.addTo(hash);
+        value.addTo(hash);
+        entries++;
+        if (amongKeys) {
+            change(key, value);
+        } else if (aboutCluster && key.is("clusterVersion") && value.length() <= LONGEST_VERSION) {
+            clusterVersion = value.text();
+        } else if (aboutDatabase && key.is("storageVersion") && value.length() <= LONGEST_VERSION) {
+            storageVersion = value.text();
+        }
+    }
+
+    private void change(Slice key, Slice value) throws DamagedException {
+        revision = StoredKeys.revisionOf(key);
+        live.change(value, StoredKeys.isDeletion(key));
+    }
+
+    /** Rejects the bbolt databases of other programs, such as Consul, containerd and Vault. */
+    public void requireEtcd() throws DamagedException {
+        if (!hasKeys) {
+            throw new DamagedException("is a database of another program than etcd: it has no bucket \"key\"");
+        }
+    }
+
+    SnapshotStatus status(long size) {
+        return new SnapshotStatus(
+                (int) hash.getValue(), revision, entries, live.count(), size, EtcdVersion.parse(storageVersion));
+    }
+
+    /** The cluster version, such as {@code 3.5.0}. etcd has stored it in the database since 3.1. */
+    Optional<EtcdVersion> clusterVersion() {
+        return EtcdVersion.parse(clusterVersion);
+    }
+}

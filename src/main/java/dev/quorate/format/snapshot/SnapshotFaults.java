@@ -1,0 +1,142 @@
+package dev.quorate.format.snapshot;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.format.bolt.DamagedException;
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.FileLockInterruptionException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Turns errors of snapshot files into messages for the operator. */
+public final class SnapshotFaults {
+
+    private SnapshotFaults() {}
+
+    /** Reads from a file. */
+    @FunctionalInterface
+    public interface Reading<T> {
+        T read() throws IOException, DamagedException;
+    }
+
+    /**
+     * Returns the result of {@code reading}. If it fails, the {@code OperatorException} says what is wrong with
+     * {@code file}.
+     */
+    public static <T> T reading(Path file, Reading<T> reading) {
+        try {
+            return reading.read();
+        } catch (DamagedException e) {
+            throw damaged(file, e);
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    static OperatorException damaged(Path file, DamagedException thrown) {
+        Failure failure = new Failure(
+                file + " " + thrown.what(), "use another snapshot, and check it with snapshot verify", ExitCode.ERROR);
+        return new OperatorException(failure, thrown);
+    }
+
+    static OperatorException foreign(Path file, ForeignFile found) {
+        return OperatorException.of(ExitCode.ERROR, file + " " + found.what(), found.hint(file));
+    }
+
+    static OperatorException withoutDigest(Path file) {
+        return OperatorException.of(
+                ExitCode.ERROR,
+                file + " has no SHA-256 at its end, as a copy from a data directory has none",
+                "snapshot restore " + file
+                        + " --skip-hash-check restores it; of a member that ran while it was copied, take"
+                        + " one with snapshot save instead");
+    }
+
+    /** @throws OperatorException if {@code path} does not exist or is a directory */
+    static void requireFile(Path path) {
+        if (Files.isDirectory(path)) {
+            throw folder(path);
+        }
+        if (!Files.exists(path)) {
+            requireLocal(path, "fetch it first with snapshot copy");
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    missingFolder(path).orElse("there is no file " + path),
+                    "name a file that snapshot save wrote");
+        }
+    }
+
+    /** @throws OperatorException if the parent directory of {@code file} does not exist */
+    public static void requireFolder(Path file) {
+        missingFolder(file).ifPresent(what -> {
+            requireLocal(file, "save it here, then send it with snapshot copy");
+            throw OperatorException.of(
+                    ExitCode.IO, what, "choose another place, or make it with mkdir -p " + file.getParent());
+        });
+    }
+
+    /** Refuses a missing file that was meant to be on a host or in S3. */
+    private static void requireLocal(Path missing, String hint) {
+        if (missing.toString().matches("rclone:.*|[^/:]+:(/.*)?")) {
+            throw OperatorException.of(ExitCode.ERROR, missing + " is not a file of this machine", hint);
+        }
+    }
+
+    private static Optional<String> missingFolder(Path file) {
+        Path folder = file.getParent();
+        if (folder == null || Files.isDirectory(folder)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                Files.exists(folder) ? folder + " is a file, not a directory" : "there is no directory " + folder);
+    }
+
+    private static OperatorException folder(Path path) {
+        for (Path database : List.of(Path.of("member", "snap", "db"), Path.of("snap", "db"))) {
+            Path found = path.resolve(database);
+            if (Files.isRegularFile(found)) {
+                return OperatorException.of(
+                        ExitCode.ERROR,
+                        path + " is the data directory of a member, not a snapshot",
+                        "take a snapshot with snapshot save; of a member that is stopped, snapshot restore " + found
+                                + " --skip-hash-check restores its database");
+            }
+        }
+        return OperatorException.of(
+                ExitCode.ERROR, path + " is a directory", "name a file in it that snapshot save wrote");
+    }
+
+    public static OperatorException unreadable(Path file, IOException thrown) {
+        return told("cannot read " + file, thrown, "name a file that snapshot save wrote");
+    }
+
+    public static OperatorException unwritable(Path file, IOException thrown) {
+        return told(
+                "cannot write " + file,
+                thrown,
+                "nothing was saved, and an existing file was not changed: choose another place, or make room");
+    }
+
+    private static OperatorException told(String what, IOException thrown, String hint) {
+        if (thrown instanceof ClosedByInterruptException || thrown instanceof FileLockInterruptionException) {
+            return new OperatorException(Failure.INTERRUPTION, thrown);
+        }
+        return new OperatorException(new Failure(what + ": " + reason(thrown), hint, ExitCode.IO), thrown);
+    }
+
+    private static String reason(IOException thrown) {
+        return switch (thrown) {
+            case NoSuchFileException missing -> "there is no " + missing.getFile();
+            case AccessDeniedException denied -> "permission denied";
+            case FileSystemException failed when failed.getReason() != null -> failed.getReason();
+            default -> String.valueOf(thrown.getMessage());
+        };
+    }
+}

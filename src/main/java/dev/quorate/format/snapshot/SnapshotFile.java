@@ -1,0 +1,117 @@
+package dev.quorate.format.snapshot;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.format.bolt.BoltDatabase;
+import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.store.HistoryHash;
+import dev.quorate.format.store.StoredRevisions;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+
+/** A snapshot file on this machine. */
+public record SnapshotFile(Path path) {
+
+    private static final int BUFFER_BYTES = 1 << 18;
+
+    /** The result of reading the whole file. */
+    public record Inspection(SnapshotStatus status, long pages, Optional<EtcdVersion> clusterVersion) {}
+
+    /** The file with the path {@code word}, which must exist. */
+    public static SnapshotFile existing(String word) {
+        Path path = Path.of(word);
+        SnapshotFaults.requireFile(path);
+        return new SnapshotFile(path);
+    }
+
+    /** Reads the whole database and checks its structure. Does not check the SHA-256 at the end of the file. */
+    public Inspection inspect() {
+        return SnapshotFaults.reading(path, () -> {
+            try (BoltDatabase database = open()) {
+                Contents contents = new Contents();
+                database.walk(contents);
+                contents.requireEtcd();
+                return new Inspection(contents.status(database.size()), database.pages(), contents.clusterVersion());
+            }
+        });
+    }
+
+    /**
+     * Hashes the key history up to {@code revision}, or all of it for 0.
+     *
+     * @throws OperatorException if the revision is compacted or in the future
+     */
+    public HistoryHash historyHash(long revision) {
+        return SnapshotFaults.reading(path, () -> {
+            try (BoltDatabase database = open()) {
+                Contents contents = new Contents();
+                StoredRevisions stored = new StoredRevisions();
+                database.skim("key", BoltDatabase.Visitor.all(contents, stored));
+                contents.requireEtcd();
+                long first = Math.max(1, stored.compacted());
+                long wanted = revision == 0 ? stored.current() : revision;
+                if (wanted < first || wanted > stored.current()) {
+                    throw OperatorException.of(
+                            ExitCode.ERROR,
+                            path + " has no revision " + wanted,
+                            "choose one from " + first + " to " + stored.current());
+                }
+                return HistoryHash.of(database, wanted, stored.compacted());
+            }
+        });
+    }
+
+    /** Checks first what kind of file it is, so that another program's file is not reported as a damaged snapshot. */
+    public BoltDatabase open() throws IOException, DamagedException {
+        Optional<ForeignFile> foreign = ForeignFile.at(path);
+        if (foreign.isPresent()) {
+            throw SnapshotFaults.foreign(path, foreign.get());
+        }
+        return BoltDatabase.open(path);
+    }
+
+    /** Checks the SHA-256 at the end of the file, and returns it in hexadecimal. */
+    public String checkedDigest() {
+        return SnapshotFaults.reading(path, () -> {
+            try (BoltDatabase database = open()) {
+                if (!TrailingDigest.within(Files.size(path))) {
+                    throw SnapshotFaults.withoutDigest(path);
+                }
+                return checked(digest(), database.size());
+            }
+        });
+    }
+
+    private static String checked(TrailingDigest.Result result, long size) throws DamagedException {
+        if (!result.right()) {
+            throw new DamagedException("was changed after it was saved: the SHA-256 of its " + size + " bytes is "
+                    + result.sha256() + ", which is not the one at its end");
+        }
+        return result.sha256();
+    }
+
+    /** Checks the SHA-256 if there is one: a copy from a data directory has none. */
+    public void requireUnchanged() {
+        if (SnapshotFaults.reading(path, () -> TrailingDigest.within(Files.size(path)))) {
+            checkedDigest();
+        }
+    }
+
+    private TrailingDigest.Result digest() throws IOException {
+        TrailingDigest digest = new TrailingDigest();
+        ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            while (channel.read(buffer) >= 0) {
+                digest.update(buffer.flip());
+                buffer.clear();
+            }
+        }
+        return digest.end();
+    }
+}

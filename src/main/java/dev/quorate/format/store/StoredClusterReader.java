@@ -1,0 +1,131 @@
+package dev.quorate.format.store;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.adapter.etcd.Access.Permission;
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.format.bolt.BoltDatabase;
+import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.bolt.Slice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Collects a {@link StoredCluster} from the entries of a database. */
+public final class StoredClusterReader implements BoltDatabase.Visitor {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final List<Member> members = new ArrayList<>();
+    private final List<StoredCluster.User> users = new ArrayList<>();
+    private final Map<String, List<Permission>> roles = new TreeMap<>();
+    private final List<Alarm> alarms = new ArrayList<>();
+    private String bucket = "";
+    private Optional<EtcdVersion> clusterVersion = Optional.empty();
+    private long consistentIndex;
+    private long term;
+    private boolean authentication;
+    private long leases;
+
+    @Override
+    public void bucket(Slice name) {
+        bucket = name.text();
+    }
+
+    @Override
+    public void entry(Slice key, Slice value) throws DamagedException {
+        switch (bucket) {
+            case "members" -> members.add(member(value));
+            case "cluster" -> cluster(key, value);
+            case "meta" -> meta(key, value);
+            case "auth" -> authentication |= key.is("authEnabled") && value.length() == 1 && value.at(0) == 1;
+            case "authUsers" -> users.add(user(StoredMessage.of(value)));
+            case "authRoles" -> role(StoredMessage.of(value));
+            case "alarm" -> alarms.add(alarm(StoredMessage.of(key)));
+            case "lease" -> leases++;
+            default -> {
+                // StoredKeys reads the keys; the other buckets contain nothing of use to an operator.
+            }
+        }
+    }
+
+    private static Member member(Slice value) throws DamagedException {
+        JsonNode member = json(value);
+        return new Member(
+                member.path("id").bigIntegerValue().longValue(),
+                member.path("name").asText(),
+                texts(member.path("peerURLs")),
+                texts(member.path("clientURLs")),
+                member.path("isLearner").asBoolean());
+    }
+
+    private static JsonNode json(Slice value) throws DamagedException {
+        try {
+            return JSON.readTree(value.text());
+        } catch (JsonProcessingException e) {
+            throw new DamagedException("has a member that cannot be read");
+        }
+    }
+
+    private static List<String> texts(JsonNode list) {
+        List<String> texts = new ArrayList<>();
+        list.forEach(each -> texts.add(each.asText()));
+        return texts;
+    }
+
+    private void cluster(Slice key, Slice value) {
+        if (key.is("clusterVersion")) {
+            clusterVersion = EtcdVersion.parse(value.text());
+        }
+    }
+
+    private void meta(Slice key, Slice value) {
+        if (value.length() != Long.BYTES) {
+            return;
+        }
+        if (key.is("consistent_index")) {
+            consistentIndex = value.number();
+        } else if (key.is("term")) {
+            term = value.number();
+        }
+    }
+
+    private static StoredCluster.User user(StoredMessage user) {
+        return new StoredCluster.User(
+                user.bytes(1).text(), user.all(3).stream().map(Slice::text).toList());
+    }
+
+    private void role(StoredMessage role) throws DamagedException {
+        List<Permission> permissions = new ArrayList<>();
+        for (Slice each : role.all(2)) {
+            StoredMessage permission = StoredMessage.of(each);
+            permissions.add(new Permission(
+                    constant(Permission.Type.values(), permission.number(1)),
+                    new KeyRange(permission.bytes(2), permission.bytes(3))));
+        }
+        roles.put(role.bytes(1).text(), permissions);
+    }
+
+    private static Alarm alarm(StoredMessage alarm) throws DamagedException {
+        return new Alarm(alarm.number(1), constant(Alarm.Type.values(), alarm.number(2)));
+    }
+
+    /** The constant with this number. The constants are declared in the order of etcd's numbers. */
+    private static <E> E constant(E[] constants, long number) throws DamagedException {
+        if (number < 0 || number >= constants.length) {
+            throw new DamagedException("has an entry of a newer etcd, which this program does not know");
+        }
+        return constants[(int) number];
+    }
+
+    public StoredCluster cluster() {
+        return new StoredCluster(
+                clusterVersion, consistentIndex, term, members, authentication, users, roles, alarms, leases);
+    }
+}

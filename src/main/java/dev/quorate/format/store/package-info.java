@@ -1,0 +1,8 @@
+/**
+ * Reads what etcd stores in its database: keys, membership, users and roles, leases and alarms, each in a bucket of its own
+ * ({@code server/storage/schema} of etcd). Needs no running etcd. Based on {@code snapshot.bolt}.
+ */
+@NullMarked
+package dev.quorate.format.store;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,28 @@
+package dev.quorate.kernel.command;
+
+/** What an argument or flag names, so that completion can propose values. */
+public enum CompletionKind {
+    NOTHING,
+    CHOICE,
+    KEY,
+    /** The present value of the key before it. */
+    VALUE,
+    MEMBER,
+    ENDPOINT,
+    CONTEXT,
+    CLUSTER,
+    LEASE,
+    REVISION,
+    USER,
+    ROLE,
+    FILE,
+    DIRECTORY,
+    HOST,
+    CERTIFICATE,
+    SNAPSHOT,
+    SETTING,
+    KUBE_RESOURCE,
+    KUBE_OBJECT,
+    KUBE_NAMESPACE,
+    COMMAND
+}

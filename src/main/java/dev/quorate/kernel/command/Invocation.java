@@ -1,0 +1,65 @@
+package dev.quorate.kernel.command;
+
+import dev.quorate.kernel.output.LiveScreen;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.output.View;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Optional;
+
+/**
+ * One bound line, with the console it was typed in: everything that a handler needs. All values are checked before the
+ * handler runs. Ctrl-C interrupts the handler's thread.
+ */
+public interface Invocation extends CheckedLine {
+
+    /** Writes a result to standard output in the chosen format. */
+    void print(View view);
+
+    /** Shows what the operator is about to confirm. It appears at the terminal even if the output is redirected. */
+    default void preview(View view) {
+        print(view);
+    }
+
+    /** The output format. {@code AUTO} is already resolved for results that are not lists. */
+    OutputFormat format();
+
+    /** Writes a message to standard error: progress, notes, hints. It is one line, without a line break at the end. */
+    void note(String message);
+
+    /** Takes over the operator's screen for a live view; empty without a terminal that can show one. */
+    Optional<LiveScreen> openScreen();
+
+    /** Leaves the terminal to a program that the line starts. Meanwhile, Ctrl-C is for that program only. */
+    default TerminalMode lendTerminal() {
+        return TerminalMode.UNCHANGED;
+    }
+
+    /** Standard output, for bytes that are written without any formatting. */
+    OutputStream output();
+
+    /** The here-document below the line, else the standard input; empty if there is neither. */
+    InputStream input();
+
+    /**
+     * Reads the next line. {@code prompt} is shown only on a terminal, not if standard input is read.
+     *
+     * @throws dev.quorate.base.failure.OperatorException if there is no more input
+     */
+    String readLine(String prompt);
+
+    /** Like {@link #readLine}, but without echo and history. */
+    char[] readSecret(String prompt);
+
+    /** Whether the operator can be asked: there is a terminal, and {@code --yes} is not set. */
+    boolean interactive();
+
+    /** Whether the line was typed at the prompt with {@code > FILE} or {@code | COMMAND}. The operator still sees its notes. */
+    boolean redirectedAtPrompt();
+
+    /** Whether {@code --dry-run} is set: show what would be done, but change nothing. */
+    boolean dryRun();
+
+    /** Whether ids, keys and values are shown in hexadecimal: {@code --hex}. */
+    boolean hex();
+}

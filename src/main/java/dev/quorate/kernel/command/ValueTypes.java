@@ -1,0 +1,161 @@
+package dev.quorate.kernel.command;
+
+import dev.quorate.base.time.GoDuration;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The value types that commands share. */
+public final class ValueTypes {
+
+    public static final ValueType<String> TEXT = ValueType.of("string", word -> word);
+    /** Bytes that are stored in etcd unchanged: a value, or part of a key. */
+    public static final ValueType<String> BYTES = TEXT.ofAnyBytes();
+
+    /** A value to store under the key before it. */
+    public static final ValueType<String> DATA = BYTES.keeping(Secrecy.DATA);
+
+    public static final ValueType<String> PASSWORD = TEXT.named("password").keeping(Secrecy.SECRET);
+    /** A user, whose password may follow a colon. */
+    public static final ValueType<String> LOGIN = TEXT.named("name[:password]").keeping(Secrecy.LOGIN);
+
+    public static final ValueType<String> ENDPOINTS = TEXT.named("endpoints").keeping(Secrecy.ADDRESSES);
+
+    /** A command to run on this machine, or one of its words. */
+    public static final ValueType<String> PROGRAM = TEXT.named("word").keeping(Secrecy.PROGRAM);
+
+    /** A whole command for the system's shell. */
+    public static final ValueType<String> SHELL = TEXT.named("command").keeping(Secrecy.SHELL);
+
+    /** A word of another line of quorate. */
+    public static final ValueType<String> LINE =
+            BYTES.named("line").completing(CompletionKind.COMMAND).keeping(Secrecy.PROGRAM);
+
+    public static final ValueType<String> KEY = BYTES.named("key").completing(CompletionKind.KEY);
+    public static final ValueType<String> FILE = TEXT.named("file").completing(CompletionKind.FILE);
+    public static final ValueType<Long> INT64 = ValueType.of("int", ValueTypes::parseLong);
+    /** A whole number in decimal only, so that {@code 010} is ten. */
+    public static final ValueType<Long> DECIMAL = ValueType.of("int", ValueTypes::parseDecimal);
+
+    public static final ValueType<Integer> INT32 = ValueType.of("int", ValueTypes::parseInt);
+
+    /** How many: at least 1. */
+    public static final ValueType<Integer> COUNT = ValueType.of("int", ValueTypes::parseCount);
+
+    public static final ValueType<Duration> DURATION = ValueType.of("duration", ValueTypes::parseDuration);
+    /** A lease ID in hexadecimal. One of more than 16 digits is read as decimal, the form used in JSON. */
+    public static final ValueType<Long> LEASE =
+            ValueType.of("leaseID", ValueTypes::parseLease).completing(CompletionKind.LEASE);
+
+    public static final ValueType<Boolean> BOOL = ValueType.of("bool", ValueTypes::parseBool);
+
+    /** Like {@link #BOOL}, but also accepts {@code on} and {@code off}. */
+    public static final ValueType<Boolean> ON_OR_OFF =
+            new ValueType<>("on|off", List.of("on", "off"), CompletionKind.CHOICE, ValueTypes::parseSwitch);
+
+    private static final Pattern DAYS = Pattern.compile("(\\d{1,5})d");
+
+    private ValueTypes() {}
+
+    /**
+     * The constants of {@code type}, by their names in lower case with {@code -} for {@code _}. Input is not
+     * case-sensitive.
+     */
+    public static <E extends Enum<E>> ValueType<E> choice(Class<E> type) {
+        List<String> words = Arrays.stream(type.getEnumConstants())
+                .map(constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .toList();
+        return new ValueType<>(String.join("|", words), words, CompletionKind.CHOICE, word -> {
+            int index = words.indexOf(word.toLowerCase(Locale.ROOT).replace('_', '-'));
+            if (index < 0) {
+                throw new BadValueException("must be one of " + String.join(", ", words));
+            }
+            return type.getEnumConstants()[index];
+        });
+    }
+
+    private static int parseCount(String word) throws BadValueException {
+        int count = parseInt(word);
+        if (count < 1) {
+            throw new BadValueException("it is less than 1");
+        }
+        return count;
+    }
+
+    /**
+     * A duration in Go's format ({@code 1h30m}, {@code 1.5s}, {@code 300ms}), which may begin with days ({@code 30d}).
+     */
+    static Duration parseDuration(String word) throws BadValueException {
+        Matcher days = DAYS.matcher(word);
+        boolean found = days.lookingAt();
+        String rest = found ? word.substring(days.end()) : word;
+        Duration whole = found ? Duration.ofDays(Long.parseLong(days.group(1))) : Duration.ZERO;
+        if (found && rest.isEmpty()) {
+            return whole;
+        }
+        return GoDuration.parse(rest)
+                .map(whole::plus)
+                .orElseThrow(() -> new BadValueException("not a duration such as 5s, 300ms or 1h30m"));
+    }
+
+    private static long parseLong(String word) throws BadValueException {
+        try {
+            return Long.decode(word);
+        } catch (NumberFormatException e) {
+            throw new BadValueException("not a whole number");
+        }
+    }
+
+    private static long parseDecimal(String word) throws BadValueException {
+        try {
+            return Long.parseLong(word);
+        } catch (NumberFormatException e) {
+            throw new BadValueException("not a whole number");
+        }
+    }
+
+    private static int parseInt(String word) throws BadValueException {
+        try {
+            return Integer.decode(word);
+        } catch (NumberFormatException e) {
+            throw new BadValueException("not a whole number");
+        }
+    }
+
+    private static long parseLease(String word) throws BadValueException {
+        String digits = word.startsWith("0x") || word.startsWith("0X") ? word.substring(2) : word;
+        try {
+            return digits.length() > 16 ? Long.parseLong(digits) : Long.parseLong(digits, 16);
+        } catch (NumberFormatException e) {
+            throw new BadValueException("not a lease id in hexadecimal, as lease list shows it");
+        }
+    }
+
+    private static boolean parseSwitch(String word) throws BadValueException {
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "on" -> true;
+            case "off" -> false;
+            default -> parseBool(word);
+        };
+    }
+
+    /** Whether {@code word} is a {@link #BOOL} that means true. */
+    public static boolean isTrue(String word) {
+        try {
+            return parseBool(word);
+        } catch (BadValueException e) {
+            return false;
+        }
+    }
+
+    private static boolean parseBool(String word) throws BadValueException {
+        return switch (word) {
+            case "1", "t", "T", "true", "TRUE", "True" -> true;
+            case "0", "f", "F", "false", "FALSE", "False" -> false;
+            default -> throw new BadValueException("must be true or false");
+        };
+    }
+}

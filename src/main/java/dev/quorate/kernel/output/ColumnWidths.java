@@ -1,0 +1,65 @@
+package dev.quorate.kernel.output;
+
+import java.util.List;
+
+/** How wide each column of a table is. */
+final class ColumnWidths {
+
+    private ColumnWidths() {}
+
+    /**
+     * The widths that the cells need. On a terminal the widest columns shrink until the table fits, or until none can shrink
+     * without splitting a word.
+     */
+    static int[] of(List<List<CellText>> rows, Surface surface, Folding folding) {
+        int columns = rows.getFirst().size();
+        int[] widths = new int[columns];
+        int[] least = new int[columns];
+        for (List<CellText> row : rows) {
+            for (int i = 0; i < columns; i++) {
+                widths[i] = Math.max(widths[i], row.get(i).width());
+                least[i] = Math.max(least[i], row.get(i).leastWidth(folding));
+            }
+        }
+        if (surface.terminal()) {
+            shrink(widths, least, surface.width());
+        }
+        return widths;
+    }
+
+    /** Whether a table with these {@code widths} fits the terminal. Always true for other output. */
+    static boolean fit(int[] widths, Surface surface) {
+        return !surface.terminal() || taken(widths) <= surface.width();
+    }
+
+    private static void shrink(int[] widths, int[] least, int available) {
+        int taken = taken(widths);
+        while (taken > available) {
+            int widest = widest(widths, least);
+            if (widest < 0) {
+                return;
+            }
+            widths[widest]--;
+            taken--;
+        }
+    }
+
+    private static int taken(int[] widths) {
+        int taken = 1;
+        for (int width : widths) {
+            taken += width + 3;
+        }
+        return taken;
+    }
+
+    /** The index of the widest column that may shrink, -1 if none may. */
+    private static int widest(int[] widths, int[] least) {
+        int widest = -1;
+        for (int i = 0; i < widths.length; i++) {
+            if (widths[i] > least[i] && (widest < 0 || widths[i] > widths[widest])) {
+                widest = i;
+            }
+        }
+        return widest;
+    }
+}

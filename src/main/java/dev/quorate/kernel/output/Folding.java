@@ -1,0 +1,118 @@
+package dev.quorate.kernel.output;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Where text may be wrapped, so that an ID, an address or a word is not split. A line breaks after its last space or comma,
+ * otherwise after a slash, otherwise after a colon. Only a part that is longer than the line is split.
+ */
+public enum Folding {
+    /** Addresses stay whole. */
+    AT_WORDS(" ,/"),
+    /** Also breaks between host and port, if there is no room for whole addresses. */
+    AT_COLONS(" ,/:");
+
+    /** A longer word is treated as data, which may be split. */
+    private static final int LONGEST_WORD = 40;
+
+    /** Text up to this width, such as {@code 20 kB}, is not wrapped. */
+    private static final int SHORT = 8;
+
+    private final String ends;
+
+    Folding(String ends) {
+        this.ends = ends;
+    }
+
+    /** The smallest possible width of a column that shows {@code line}. */
+    int leastWidth(String line) {
+        int width = DisplayWidth.of(line);
+        if (width <= SHORT) {
+            return width;
+        }
+        int least = 0;
+        int start = 0;
+        for (int index = 1; index <= line.length(); index++) {
+            if (index == line.length() || endsAt(line, index, ends)) {
+                int word = DisplayWidth.of(line.substring(start, index).strip());
+                least = Math.max(least, word > LONGEST_WORD ? SHORT : word);
+                start = index;
+            }
+        }
+        return least;
+    }
+
+    /** Whether a line may end before {@code index}. Two slashes are kept together. */
+    private static boolean endsAt(String line, int index, String ends) {
+        char before = line.charAt(index - 1);
+        return ends.indexOf(before) >= 0 && line.charAt(index) != before;
+    }
+
+    /**
+     * Wraps {@code text} at {@code width} columns. A longer word is not split, but the text after it begins a new line.
+     */
+    public static List<String> fold(String text, int width) {
+        List<String> lines = new ArrayList<>();
+        String rest = text;
+        while (DisplayWidth.of(rest) > width) {
+            int end = lastEnd(rest, fitting(rest, width), " ");
+            if (end == 0) {
+                end = firstEnd(rest);
+            }
+            if (end == rest.length()) {
+                break;
+            }
+            lines.add(rest.substring(0, end).stripTrailing());
+            rest = rest.substring(end).stripLeading();
+        }
+        lines.add(rest);
+        return lines;
+    }
+
+    /** Where the first word of {@code line} ends, with the spaces after it. */
+    private static int firstEnd(String line) {
+        for (int index = 1; index < line.length(); index++) {
+            if (endsAt(line, index, " ") && !line.substring(0, index).isBlank()) {
+                return index;
+            }
+        }
+        return line.length();
+    }
+
+    /** How many characters of {@code line} to put on a line of {@code width} columns. */
+    static int end(String line, int width) {
+        int fitting = fitting(line, width);
+        for (String ends : List.of(" ,", "/", ":")) {
+            int end = lastEnd(line, fitting, ends);
+            if (end > 0) {
+                return end;
+            }
+        }
+        return Math.max(fitting, Character.charCount(line.codePointAt(0)));
+    }
+
+    private static int lastEnd(String line, int fitting, String ends) {
+        for (int index = Math.min(fitting, line.length() - 1); index > 0; index--) {
+            if (endsAt(line, index, ends) && !line.substring(0, index).isBlank()) {
+                return index;
+            }
+        }
+        return 0;
+    }
+
+    /** How many characters of {@code line} fit into {@code width} columns. */
+    private static int fitting(String line, int width) {
+        int columns = 0;
+        int index = 0;
+        while (index < line.length()) {
+            int codePoint = line.codePointAt(index);
+            columns += DisplayWidth.of(codePoint);
+            if (columns > width) {
+                break;
+            }
+            index += Character.charCount(codePoint);
+        }
+        return index;
+    }
+}

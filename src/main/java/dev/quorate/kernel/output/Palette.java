@@ -1,0 +1,31 @@
+package dev.quorate.kernel.output;
+
+import java.util.Map;
+
+/** The colours that a terminal has and its owner wants. */
+public enum Palette {
+    NONE,
+    /** The eight colours of the terminal's theme. By default, yellow and cyan are hard to read on white, and blue on black. */
+    BASIC,
+    /** Those of xterm's 256 colours that have a contrast of about 4:1 or more (WCAG 2) on both white and black. */
+    EXTENDED;
+
+    /** For a process at a terminal, by {@code TERM} and {@code NO_COLOR}. */
+    public static Palette of(Map<String, String> environment) {
+        String terminal = environment.getOrDefault("TERM", "dumb");
+        if (terminal.startsWith("dumb")
+                || !environment.getOrDefault("NO_COLOR", "").isEmpty()) {
+            return NONE;
+        }
+        return terminal.matches(".*(256color|kitty|ghostty)|alacritty|foot") ? EXTENDED : BASIC;
+    }
+
+    /** The escape sequence that selects {@code colour} for text. */
+    String select(Colour colour) {
+        return switch (this) {
+            case NONE -> "";
+            case BASIC -> "\u001b[3" + colour.index(this) + "m";
+            case EXTENDED -> "\u001b[38;5;" + colour.index(this) + "m";
+        };
+    }
+}

@@ -1,0 +1,64 @@
+package dev.quorate.kernel.output;
+
+import java.util.List;
+
+/**
+ * Rows under headings. Cells contain text as it should be read; the renderer makes control characters visible and fits the
+ * width.
+ *
+ * @param columns the headings, in order; shown in capitals
+ * @param rows iterated once; each is as long as {@code columns}
+ * @param alignment of the cells; headings are centred
+ * @param caption a summary under the rows, in one or more lines; may be empty
+ * @param expendable columns that may be left out on a narrow terminal, the first one first
+ */
+public record Table(
+        List<String> columns,
+        Iterable<List<String>> rows,
+        Alignment alignment,
+        String caption,
+        List<String> expendable) {
+
+    public enum Alignment {
+        LEFT,
+        RIGHT
+    }
+
+    public Table {
+        columns = List.copyOf(columns);
+        expendable = List.copyOf(expendable);
+    }
+
+    /** Aligned to the right, as etcdctl's tables are. */
+    public Table(List<String> columns, Iterable<List<String>> rows) {
+        this(columns, rows, Alignment.RIGHT, "", List.of());
+    }
+
+    public static Table leftAligned(List<String> columns, Iterable<List<String>> rows) {
+        return new Table(columns, rows, Alignment.LEFT, "", List.of());
+    }
+
+    public Table withCaption(String text) {
+        return new Table(columns, rows, alignment, text, expendable);
+    }
+
+    /** The same table, but columns are left out in this order until the rest fits the terminal. */
+    public Table withExpendable(List<String> inThisOrder) {
+        return new Table(columns, rows, alignment, caption, inThisOrder);
+    }
+
+    /** Writes the rows in the {@code simple} format: one line each, with commas between the cells. */
+    public void writeLines(LineSink out) {
+        rows.forEach(row -> out.line(String.join(", ", row)));
+    }
+
+    /** Writes the rows in the {@code fields} format: {@code "COLUMN" : "cell"} lines, with an empty line after each row. */
+    public void writeFields(LineSink out) {
+        for (List<String> row : rows) {
+            for (int index = 0; index < row.size(); index++) {
+                out.line(GoText.quote(columns.get(index)) + " : " + GoText.quote(row.get(index)));
+            }
+            out.line("");
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package dev.quorate.kernel.output;
+
+import dev.quorate.kernel.output.Table.Alignment;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * Writes tables in etcdctl's layout. On a terminal the widest columns shrink until the table fits, and their cells take
+ * several lines. The first rows determine the widths, and the rest of a long result is fitted to them, so memory use does
+ * not grow.
+ */
+final class TableRenderer {
+
+    private static final int MEASURED_ROWS = 1000;
+    private static final int MOST_LINES = 12;
+
+    private final LineSink out;
+    private final Surface surface;
+    private final TableBorder border;
+
+    TableRenderer(LineSink out, Surface surface, TableBorder border) {
+        this.out = out;
+        this.surface = surface;
+        this.border = border;
+    }
+
+    void write(Table table) {
+        boolean asEtcdctl = table.alignment() == Alignment.RIGHT
+                && !surface.terminal()
+                && !surface.expands()
+                && border == TableBorder.ASCII;
+        Iterator<List<String>> rows = table.rows().iterator();
+        List<List<CellText>> measured = new ArrayList<>();
+        measured.add(headings(table));
+        while (rows.hasNext() && measured.size() <= MEASURED_ROWS) {
+            measured.add(cells(rows.next(), asEtcdctl));
+        }
+        Layout layout = surface.expands() ? new Records(measured.getFirst()) : layout(table, measured);
+        layout.begin(measured.getFirst(), measured.size() > 1);
+        measured.stream().skip(1).forEach(layout::row);
+        rows.forEachRemaining(row -> layout.row(cells(row, asEtcdctl)));
+        layout.end();
+        table.caption().lines().forEach(this::caption);
+    }
+
+    private void caption(String line) {
+        String harmless = Visible.text(line);
+        (surface.terminal() ? Folding.fold(harmless, surface.width()) : List.of(harmless)).forEach(out::line);
+    }
+
+    /**
+     * Tries all columns, then leaves out expendable ones, then splits addresses before the port, and finally writes one cell
+     * per line.
+     */
+    private Layout layout(Table table, List<List<CellText>> measured) {
+        List<Integer> shown = new ArrayList<>(
+                IntStream.range(0, table.columns().size()).boxed().toList());
+        Iterator<String> expendable = table.expendable().iterator();
+        while (true) {
+            Optional<Layout> grid = grid(table, measured, shown, Folding.AT_WORDS);
+            if (grid.isPresent()) {
+                return grid.get();
+            }
+            if (!expendable.hasNext()) {
+                break;
+            }
+            shown.removeAll(List.of(table.columns().indexOf(expendable.next())));
+        }
+        return grid(table, measured, shown, Folding.AT_COLONS).orElseGet(() -> new Records(measured.getFirst()));
+    }
+
+    /** Empty if the columns {@code shown} do not fit. */
+    private Optional<Layout> grid(Table table, List<List<CellText>> measured, List<Integer> shown, Folding folding) {
+        List<List<CellText>> cells =
+                measured.stream().map(row -> only(shown, row)).toList();
+        int[] widths = ColumnWidths.of(cells, surface, folding);
+        boolean fits = measured.size() == 1 || ColumnWidths.fit(widths, surface);
+        return fits ? Optional.of(new Grid(shown, widths, table.alignment())) : Optional.empty();
+    }
+
+    private static <T> List<T> only(List<Integer> shown, List<T> row) {
+        return shown.stream().map(row::get).toList();
+    }
+
+    private static List<CellText> headings(Table table) {
+        return table.columns().stream()
+                .map(column -> CellText.of(column.toUpperCase(Locale.ROOT), false))
+                .toList();
+    }
+
+    private static List<CellText> cells(List<String> row, boolean asEtcdctl) {
+        return row.stream().map(cell -> CellText.of(cell, asEtcdctl)).toList();
+    }
+
+    /** {@code line} in the middle of {@code blanks}, which fill the rest of the column. */
+    private static String centred(String line, String blanks) {
+        int left = blanks.length() / 2;
+        return blanks.substring(0, left) + line + blanks.substring(left);
+    }
+
+    /** How rows are arranged. */
+    private sealed interface Layout {
+
+        /** @param rows whether there are any rows */
+        default void begin(List<CellText> headings, boolean rows) {}
+
+        void row(List<CellText> cells);
+
+        default void end() {}
+    }
+
+    /** Rows between horizontal lines. */
+    private final class Grid implements Layout {
+        private final List<Integer> shown;
+        private final int[] widths;
+        private final BinaryOperator<String> alignment;
+
+        private Grid(List<Integer> shown, int[] widths, Alignment alignment) {
+            this.shown = shown;
+            this.widths = widths;
+            this.alignment = switch (alignment) {
+                case LEFT -> String::concat;
+                case RIGHT -> (line, blanks) -> blanks + line;
+            };
+        }
+
+        @Override
+        public void begin(List<CellText> headings, boolean rows) {
+            out.line(border.above(widths));
+            row(headings, TableRenderer::centred);
+            if (rows || border == TableBorder.ASCII) {
+                out.line(border.within(widths));
+            }
+        }
+
+        @Override
+        public void end() {
+            out.line(border.below(widths));
+        }
+
+        @Override
+        public void row(List<CellText> cells) {
+            row(cells, alignment);
+        }
+
+        private void row(List<CellText> all, BinaryOperator<String> aligned) {
+            List<CellText> cells = only(shown, all);
+            List<List<String>> columns = new ArrayList<>();
+            for (int i = 0; i < cells.size(); i++) {
+                columns.add(cells.get(i).within(widths[i], surface.terminal() ? MOST_LINES : Integer.MAX_VALUE));
+            }
+            int height = Math.max(1, columns.stream().mapToInt(List::size).max().orElse(1));
+            for (int line = 0; line < height; line++) {
+                line(columns, line, aligned);
+            }
+        }
+
+        private void line(List<List<String>> columns, int line, BinaryOperator<String> aligned) {
+            var text = new StringBuilder(border.vertical());
+            for (int i = 0; i < columns.size(); i++) {
+                String cell = line < columns.get(i).size() ? columns.get(i).get(line) : "";
+                String blanks = " ".repeat(Math.max(0, widths[i] - DisplayWidth.of(cell)));
+                text.append(' ').append(aligned.apply(cell, blanks)).append(' ').append(border.vertical());
+            }
+            out.line(text.toString());
+        }
+    }
+
+    /** One cell per line, without empty ones, for terminals that are too narrow for columns. */
+    private final class Records implements Layout {
+        private final List<CellText> headings;
+        private final int label;
+
+        private Records(List<CellText> headings) {
+            this.headings = headings;
+            this.label = headings.stream().mapToInt(CellText::width).max().orElse(0);
+        }
+
+        @Override
+        public void row(List<CellText> cells) {
+            for (int i = 0; i < cells.size(); i++) {
+                String name = String.join(" ", headings.get(i).lines());
+                for (String line : cells.get(i)
+                        .within(
+                                Math.max(1, surface.width() - label - 2),
+                                surface.expands() ? Integer.MAX_VALUE : MOST_LINES)) {
+                    out.line((name + " ".repeat(label - DisplayWidth.of(name) + 2) + line).stripTrailing());
+                    name = "";
+                }
+            }
+            out.line("");
+        }
+    }
+}

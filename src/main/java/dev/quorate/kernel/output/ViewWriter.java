@@ -1,0 +1,202 @@
+package dev.quorate.kernel.output;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+
+/**
+ * Writes the views of one command. Each view is flushed when it is complete, so that the next program in a pipe gets it at
+ * once. Not thread-safe.
+ */
+public final class ViewWriter {
+
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private final OutputStream out;
+    private final Surface surface;
+    private final Compat compat;
+    private final boolean hexIds;
+    private int documents;
+    private List<String> columns = List.of();
+
+    /** A writer whose output is not pinned to a release of etcdctl. */
+    public ViewWriter(OutputStream out, Surface surface) {
+        this(out, surface, Compat.AUTO, false);
+    }
+
+    /** @param hex whether to write IDs in hexadecimal, if that release supports it */
+    public ViewWriter(OutputStream out, Surface surface, Compat compat, boolean hex) {
+        this.out = out;
+        this.surface = surface;
+        this.compat = compat;
+        this.hexIds = hex && compat.since(Compat.V3_6);
+    }
+
+    /** @throws OperatorException if the view does not support the format, or the output cannot be written */
+    public void write(View result, OutputFormat format) {
+        View view = result.as(compat);
+        try {
+            if (out instanceof VisibleOutput terminal && !view.live()) {
+                terminal.paged(page -> write(view, format, page));
+            } else {
+                write(view, format, out);
+            }
+        } catch (IOException e) {
+            throw cannotWrite(e);
+        }
+    }
+
+    private void write(View view, OutputFormat format, OutputStream target) throws IOException {
+        var buffer = new BufferedOutputStream(target, BUFFER_BYTES);
+        render(view, format, new BufferedSink(buffer, target));
+        buffer.flush();
+    }
+
+    private void render(View view, OutputFormat format, LineSink sink) {
+        boolean decodes = format == OutputFormat.AUTO && surface.terminal();
+        switch (format.resolve(view, surface)) {
+            case AUTO, SIMPLE -> view.lines(textual(sink, decodes));
+            case FIELDS -> view.fields(textual(sink));
+            case JSON -> json(view, sink);
+            case YAML -> yaml(view, sink);
+            case TABLE -> table(view, sink);
+            case CSV -> rows(view, sink).csv();
+            case MD -> rows(view, sink).markdown();
+            case JSONL -> rows(view, sink).jsonLines(new JsonRenderer(sink, surface.terminal()));
+            case PROTOBUF -> view.protobuf(new CompatSink(sink, compat, hexIds, false));
+        }
+    }
+
+    /** Writes a table. Results that etcdctl prints regardless of the format are not tables there either. */
+    private void table(View view, LineSink sink) {
+        if (view.sameInEveryFormat() && compat != Compat.AUTO) {
+            view.lines(textual(sink));
+            return;
+        }
+        Table table = view.table();
+        columns = table.columns();
+        new TableRenderer(sink, surface, TableBorder.of(compat)).write(table);
+    }
+
+    private RowRenderer rows(View view, LineSink sink) {
+        Table table = view.table();
+        boolean continued = columns.equals(table.columns());
+        columns = table.columns();
+        return new RowRenderer(table, textual(sink), continued);
+    }
+
+    /** The columns of the last table that was written; empty if there was none. */
+    public List<String> columns() {
+        return columns;
+    }
+
+    private void json(View view, LineSink sink) {
+        if (view.sameInEveryFormat()) {
+            view.lines(textual(sink));
+            return;
+        }
+        new JsonRenderer(sink, surface.terminal()).write(view.tree());
+        sink.line("");
+    }
+
+    /** Writes each result of a command as one document of the same stream. */
+    private void yaml(View view, LineSink sink) {
+        if (documents++ > 0) {
+            sink.line("---");
+        }
+        new YamlRenderer(sink).write(view.tree());
+    }
+
+    private LineSink textual(LineSink sink) {
+        return textual(sink, false);
+    }
+
+    private LineSink textual(LineSink sink, boolean decodes) {
+        return new CompatSink(surface.terminal() ? new Seen(sink, surface) : sink, compat, hexIds, decodes);
+    }
+
+    /** Makes control characters visible in lines for a terminal. */
+    private record Seen(LineSink sink, Surface surface) implements LineSink {
+
+        @Override
+        public void write(byte[] bytes) {
+            sink.write(Visible.lines(bytes));
+        }
+
+        @Override
+        public void word(byte[] bytes) {
+            sink.line(Quoting.shown(bytes));
+        }
+
+        @Override
+        public void words(String text) {
+            String indent =
+                    text.substring(0, text.length() - text.stripLeading().length());
+            Folding.fold(text.strip(), surface.width() - indent.length()).forEach(line -> line(indent + line));
+        }
+
+        @Override
+        public void change(String text) {
+            sink.change(text);
+        }
+    }
+
+    /** Collects lines in a buffer before they are written to {@code out}. */
+    private record BufferedSink(OutputStream buffer, OutputStream out) implements LineSink {
+        @Override
+        public void write(byte[] bytes) {
+            try {
+                buffer.write(bytes);
+            } catch (IOException e) {
+                throw cannotWrite(e);
+            }
+        }
+
+        @Override
+        public void change(String text) {
+            if (!(out instanceof VisibleOutput terminal)) {
+                line(text);
+                return;
+            }
+            try {
+                buffer.flush();
+                terminal.change(RawText.bytes(text));
+                buffer.write('\n');
+            } catch (IOException e) {
+                throw cannotWrite(e);
+            }
+        }
+    }
+
+    private static OperatorException cannotWrite(IOException cause) {
+        var failure = Failure.of(ExitCode.IO, "cannot write the result: " + cause.getMessage());
+        return new OperatorException(failure, cause);
+    }
+
+    /** A sink that knows which release it writes for. */
+    private record CompatSink(LineSink sink, Compat compat, boolean hexIds, boolean decodes) implements LineSink {
+        @Override
+        public void write(byte[] bytes) {
+            sink.write(bytes);
+        }
+
+        @Override
+        public void words(String text) {
+            sink.words(text);
+        }
+
+        @Override
+        public void word(byte[] bytes) {
+            sink.word(bytes);
+        }
+
+        @Override
+        public void change(String text) {
+            sink.change(text);
+        }
+    }
+}

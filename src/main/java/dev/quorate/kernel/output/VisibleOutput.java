@@ -1,0 +1,130 @@
+package dev.quorate.kernel.output;
+
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A command's output to a terminal. Control characters are made visible, so that the terminal does not act on data, wherever
+ * it came from. Once the line is interrupted, nothing more is written, however much data is left.
+ */
+public final class VisibleOutput extends OutputStream {
+
+    /** The size of one write. After an interruption, no more than this still reaches the terminal. */
+    private static final int PIECE_BYTES = 4096;
+
+    private static final String PLAIN = "\u001b[0m";
+
+    private final OutputStream out;
+    private final BooleanSupplier interrupted;
+    private final Palette colours;
+    private final Optional<Pager> pager;
+    private byte[] begun = {};
+
+    /** Writes one result. */
+    @FunctionalInterface
+    interface Result {
+        void write(OutputStream out) throws IOException;
+    }
+
+    /** Without colours. */
+    public VisibleOutput(OutputStream out, BooleanSupplier interrupted) {
+        this(out, interrupted, Palette.NONE);
+    }
+
+    /**
+     * @param interrupted whether the line was interrupted; checked before each write
+     * @param colours for added and removed lines
+     */
+    public VisibleOutput(OutputStream out, BooleanSupplier interrupted, Palette colours) {
+        this(out, interrupted, colours, Optional.empty());
+    }
+
+    private VisibleOutput(OutputStream out, BooleanSupplier interrupted, Palette colours, Optional<Pager> pager) {
+        this.out = out;
+        this.interrupted = interrupted;
+        this.colours = colours;
+        this.pager = pager;
+    }
+
+    /** The same output, with a pager for long results or without one. */
+    public VisibleOutput with(Optional<Pager> other) {
+        return new VisibleOutput(out, interrupted, colours, other);
+    }
+
+    /** Writes {@code result} through the pager, if there is one. */
+    void paged(Result result) throws IOException {
+        if (pager.isEmpty()) {
+            result.write(this);
+            return;
+        }
+        flush();
+        try (OutputStream page = pager.get().open(out)) {
+            var visible = new VisibleOutput(page, interrupted, colours);
+            result.write(visible);
+            visible.flush();
+        } catch (PagerClosedException _) {
+            return;
+        }
+    }
+
+    /** Writes a whole line, in green if it begins with + (added) and in red if it begins with - (removed). */
+    synchronized void change(byte[] line) throws IOException {
+        String colour = colourOf(line);
+        if (colour.isEmpty() || interrupted.getAsBoolean()) {
+            write(line);
+            return;
+        }
+        flush();
+        out.write(colour.getBytes(StandardCharsets.US_ASCII));
+        write(line);
+        out.write(PLAIN.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private String colourOf(byte[] line) {
+        String begin = new String(line, StandardCharsets.UTF_8).stripLeading();
+        if (begin.startsWith("+")) {
+            return colours.select(Colour.GREEN);
+        }
+        return begin.startsWith("-") ? colours.select(Colour.RED) : "";
+    }
+
+    @Override
+    public void write(int single) throws IOException {
+        write(new byte[] {(byte) single}, 0, 1);
+    }
+
+    @Override
+    public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
+        for (int position = 0; position < length; position += PIECE_BYTES) {
+            piece(bytes, offset + position, Math.min(PIECE_BYTES, length - position));
+        }
+    }
+
+    private void piece(byte[] bytes, int offset, int length) throws IOException {
+        if (interrupted.getAsBoolean()) {
+            throw new OperatorException(Failure.INTERRUPTION);
+        }
+        byte[] whole = Arrays.copyOf(begun, begun.length + length);
+        System.arraycopy(bytes, offset, whole, begun.length, length);
+        int end = Utf8.endOfWhole(whole);
+        begun = Arrays.copyOfRange(whole, end, whole.length);
+        out.write(Visible.lines(Arrays.copyOf(whole, end)));
+    }
+
+    /** Flushes the output. The bytes of an incomplete character are escaped one by one. */
+    @Override
+    public synchronized void flush() throws IOException {
+        byte[] rest = begun;
+        begun = new byte[0];
+        if (rest.length > 0 && !interrupted.getAsBoolean()) {
+            out.write(Visible.lines(rest));
+        }
+        out.flush();
+    }
+}

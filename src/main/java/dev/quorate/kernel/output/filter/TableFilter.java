@@ -1,0 +1,92 @@
+package dev.quorate.kernel.output.filter;
+
+import dev.quorate.kernel.output.MappedRows;
+import dev.quorate.kernel.output.Table;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** Changes a table. The caption is left out where it may no longer be true. */
+public sealed interface TableFilter {
+
+    /** @throws dev.quorate.base.failure.OperatorException if the table lacks a column */
+    Table apply(Table table);
+
+    /** Keeps the rows whose cell in {@code column} passes {@code test}. */
+    record Where(String column, Predicate<String> test) implements TableFilter {
+        @Override
+        public Table apply(Table table) {
+            int index = Columns.indexOf(table, column);
+            return Columns.withRows(
+                    table,
+                    () -> rows(table).filter(row -> test.test(row.get(index))).iterator());
+        }
+    }
+
+    /** Sorts the rows by a column; equal ones keep their order. */
+    record Sort(String column, boolean descending) implements TableFilter {
+        @Override
+        public Table apply(Table table) {
+            int index = Columns.indexOf(table, column);
+            Comparator<List<String>> order = Comparator.comparing(row -> row.get(index), CellOrder.INSTANCE);
+            return Columns.withRows(
+                            table,
+                            () -> rows(table)
+                                    .sorted(descending ? order.reversed() : order)
+                                    .iterator())
+                    .withCaption(table.caption());
+        }
+    }
+
+    /** Keeps only {@code columns}, in this order. */
+    record Select(List<String> columns) implements TableFilter {
+        public Select {
+            columns = List.copyOf(columns);
+        }
+
+        @Override
+        public Table apply(Table table) {
+            List<Integer> indexes = columns.stream()
+                    .map(column -> Columns.indexOf(table, column))
+                    .toList();
+            return new Table(
+                    of(indexes, table.columns()),
+                    new MappedRows<>(table.rows(), row -> of(indexes, row)),
+                    table.alignment(),
+                    table.caption(),
+                    List.of());
+        }
+
+        private static List<String> of(List<Integer> indexes, List<String> row) {
+            List<String> cells = new ArrayList<>();
+            indexes.forEach(index -> cells.add(row.get(index)));
+            return cells;
+        }
+    }
+
+    /** Keeps the first {@code most} rows. */
+    record Head(int most) implements TableFilter {
+        @Override
+        public Table apply(Table table) {
+            return Columns.withRows(table, () -> rows(table).limit(most).iterator());
+        }
+    }
+
+    /** Replaces the table with the number of its rows. */
+    record Count() implements TableFilter {
+        @Override
+        public Table apply(Table table) {
+            return new Table(
+                    List.of("count"),
+                    () -> Stream.of(List.of(String.valueOf(rows(table).count())))
+                            .iterator());
+        }
+    }
+
+    private static Stream<List<String>> rows(Table table) {
+        return StreamSupport.stream(table.rows().spliterator(), false);
+    }
+}

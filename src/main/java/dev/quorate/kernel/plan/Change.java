@@ -1,0 +1,112 @@
+package dev.quorate.kernel.plan;
+
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** One thing that a step would change. */
+public sealed interface Change {
+
+    /** The text that is shown, in one line. */
+    String text();
+
+    /** What identifies the change when two dry runs are compared. */
+    default String identity() {
+        return text();
+    }
+
+    /**
+     * The same change with {@code words} applied to its text, so that changes that differ only in names can be shown
+     * once.
+     */
+    Change reworded(UnaryOperator<String> words);
+
+    /**
+     * A change to a file as a whole: its content, owner or permissions.
+     *
+     * @param difference what is wrong with the file, or what it will become:
+     *     {@code is missing, should be 0600 etcd:etcd}
+     */
+    record FileChange(Path path, String difference) implements Change {
+        @Override
+        public String text() {
+            return path + " " + difference;
+        }
+
+        @Override
+        public Change reworded(UnaryOperator<String> words) {
+            String text = words.apply(text());
+            return text.equals(text()) ? this : new OtherChange(text);
+        }
+    }
+
+    /**
+     * A line that is added to a text file or removed from it.
+     *
+     * @param added whether the line is added, not removed
+     */
+    record LineChange(boolean added, String line) implements Change {
+        @Override
+        public String text() {
+            return (added ? "+ " : "- ") + line;
+        }
+
+        @Override
+        public Change reworded(UnaryOperator<String> words) {
+            return new LineChange(added, words.apply(line));
+        }
+    }
+
+    /**
+     * Any other change: a command that is run, a certificate that is issued. The text is only shown; no code depends on
+     * it.
+     */
+    record OtherChange(String text) implements Change {
+        @Override
+        public Change reworded(UnaryOperator<String> words) {
+            return new OtherChange(words.apply(text));
+        }
+    }
+
+    /**
+     * A change whose text varies while clients write, because it contains a revision, a size or the member that is furthest ahead.
+     *
+     * @param identity describes it without those
+     */
+    record VaryingChange(String text, String identity) implements Change {
+        @Override
+        public Change reworded(UnaryOperator<String> words) {
+            return new VaryingChange(words.apply(text), identity);
+        }
+    }
+
+    static Change varying(String text, String identity) {
+        return new VaryingChange(text, identity);
+    }
+
+    static Change file(Path path, String difference) {
+        return new FileChange(path, difference);
+    }
+
+    static Change added(String line) {
+        return new LineChange(true, line);
+    }
+
+    static Change removed(String line) {
+        return new LineChange(false, line);
+    }
+
+    static Change of(String text) {
+        return new OtherChange(text);
+    }
+
+    static List<Change> all(Collection<String> texts) {
+        return texts.stream().map(Change::of).toList();
+    }
+
+    /** Whether this is a change to the file at {@code path} as a whole. */
+    default boolean isOf(Path path) {
+        return this instanceof FileChange file && file.path().equals(path);
+    }
+}

@@ -1,0 +1,10 @@
+package dev.quorate.kernel.plan;
+
+/** A step that only inspects: it is done, blocks the plan or waits for an earlier step, and never has anything to apply. */
+public interface CheckStep extends Step {
+
+    @Override
+    default void apply() {
+        throw new IllegalStateException("a check has nothing to apply");
+    }
+}

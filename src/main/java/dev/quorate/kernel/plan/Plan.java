@@ -1,0 +1,17 @@
+package dev.quorate.kernel.plan;
+
+import java.util.List;
+
+/**
+ * The stages of an operation. Building a plan does not run it.
+ *
+ * @param name of the operation: {@code sandbox up}
+ * @param goOn what the operator does to continue after a failure: {@code run "sandbox up" again}
+ * @param stages in order; those without steps are left out
+ */
+public record Plan(String name, String goOn, List<Stage> stages) {
+
+    public Plan {
+        stages = stages.stream().filter(stage -> !stage.steps().isEmpty()).toList();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.quorate.kernel.plan;
+
+import dev.quorate.base.job.ProgressMeter;
+
+/** Counts the steps of a plan, as the progress of its job. */
+final class PlanMeter implements PlanListener, AutoCloseable {
+
+    private final ProgressMeter meter = ProgressMeter.start();
+    private int total;
+    private int done;
+
+    @Override
+    public void planStarted(Plan plan) {
+        total = plan.stages().stream().mapToInt(stage -> stage.steps().size()).sum();
+    }
+
+    @Override
+    public void stageStarted(Stage stage) {
+        meter.report(stage.title(), done, total);
+    }
+
+    @Override
+    public void stepApplying(Step step) {
+        meter.report(step.title() + " on " + step.target(), done, total);
+    }
+
+    @Override
+    public void stepFinished(StepOutcome outcome) {
+        done++;
+    }
+
+    @Override
+    public void close() {
+        meter.close();
+    }
+}

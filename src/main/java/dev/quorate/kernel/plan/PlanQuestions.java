@@ -1,0 +1,16 @@
+package dev.quorate.kernel.plan;
+
+/** Asks the operator whether to continue a plan that is already running. */
+@FunctionalInterface
+public interface PlanQuestions {
+
+    /** Continues without asking. */
+    PlanQuestions NONE = _ -> {};
+
+    /**
+     * Returns when the operator agrees.
+     *
+     * @throws dev.quorate.base.failure.OperatorException if the operator does not agree, which ends the plan
+     */
+    void ask(String question);
+}

@@ -1,0 +1,212 @@
+package dev.quorate.kernel.plan;
+
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Runs a plan stage by stage. Each step inspects its target, changes it if needed, and inspects it again. After a stage
+ * with a failed step, the plan stops, or leaves out the rest of that branch. The other steps of a parallel stage are
+ * still completed.
+ */
+public final class PlanRunner {
+
+    private final Clock clock;
+    private final ParallelWork parallel;
+
+    /** @param width maximum number of steps of a parallel stage that run at the same time */
+    public PlanRunner(Clock clock, int width) {
+        this.clock = clock;
+        this.parallel = new ParallelWork(width);
+    }
+
+    /**
+     * Runs the plan.
+     *
+     * @throws OperatorException naming the stage, the targets that failed, and how to continue; with
+     *     {@link ExitCode#INTERRUPTED} if the thread was interrupted
+     */
+    public PlanReport run(Plan plan, PlanListener listener) {
+        return run(plan, listener, PlanQuestions.NONE);
+    }
+
+    /** Like {@link #run(Plan, PlanListener)}, but asks {@code operator} the questions of the stages. */
+    public PlanReport run(Plan plan, PlanListener listener, PlanQuestions operator) {
+        return run(plan, listener, operator, StepGate.OPEN);
+    }
+
+    /** Like {@link #run(Plan, PlanListener, PlanQuestions)}, but every change must pass {@code gate}. */
+    public PlanReport run(Plan plan, PlanListener listener, PlanQuestions operator, StepGate gate) {
+        Manner changing = new Manner(_ -> run -> run.make(gate), StageFailure::of, true, operator);
+        try (PlanMeter meter = new PlanMeter()) {
+            return take(plan, new OneAtATime(listener, meter), changing);
+        }
+    }
+
+    /**
+     * Inspects the targets of all steps and changes nothing. A step that fails does not stop the others; the report
+     * includes it. A step may fail to inspect its target only because an earlier one has not run yet: if an earlier one
+     * has something to do, the state is reported as unknown until then.
+     *
+     * @throws OperatorException with {@link ExitCode#INTERRUPTED} if the operator interrupted it
+     */
+    public PlanReport preview(Plan plan, PlanListener listener) {
+        Manner looking = new Manner(
+                earlier -> {
+                    Optional<String> awaited = lastOpen(earlier);
+                    return run -> run.look(awaited);
+                },
+                StageFailure::ofInterruption,
+                false,
+                PlanQuestions.NONE);
+        return take(plan, new OneAtATime(listener), looking);
+    }
+
+    private static Optional<String> lastOpen(List<StepOutcome> outcomes) {
+        return outcomes.reversed().stream()
+                .filter(outcome -> outcome.before() instanceof StepState.Needed)
+                .map(outcome -> outcome.step().title())
+                .findFirst();
+    }
+
+    /** Turns the outcomes of a stage into an exception, if the stage failed. */
+    @FunctionalInterface
+    private interface Wording {
+        Optional<OperatorException> of(Plan plan, Stage stage, List<StepOutcome> outcomes);
+    }
+
+    /**
+     * How a plan is run: for real, or as a preview.
+     *
+     * @param workAfter returns what is done with each step, given the outcomes of earlier stages
+     * @param stops whether a failed step stops the steps that wait for it
+     * @param operator who answers the questions of the stages
+     */
+    private record Manner(
+            Function<List<StepOutcome>, ParallelWork.Work<StepRun, StepOutcome>> workAfter,
+            Wording wording,
+            boolean stops,
+            PlanQuestions operator) {
+        Work after(List<StepOutcome> earlier) {
+            return new Work(workAfter.apply(earlier), stops, operator);
+        }
+    }
+
+    /** What is done with each step of a stage. */
+    private record Work(ParallelWork.Work<StepRun, StepOutcome> on, boolean stops, PlanQuestions operator) {}
+
+    private PlanReport take(Plan plan, PlanListener listener, Manner manner) {
+        Instant start = clock.instant();
+        listener.planStarted(plan);
+        List<StepOutcome> outcomes = new ArrayList<>();
+        Map<String, OperatorException> broken = new LinkedHashMap<>();
+        for (Stage stage : plan.stages()) {
+            if (stage.branch().filter(broken::containsKey).isPresent()) {
+                continue;
+            }
+            List<StepOutcome> taken = takeStage(plan, stage, listener, manner.after(outcomes));
+            Optional<OperatorException> failure = manner.wording().of(plan, stage, taken);
+            if (failure.isPresent()) {
+                broken.put(branchToLeaveOut(stage, failure.get()), failure.get());
+            }
+            outcomes.addAll(taken);
+        }
+        StageFailure.together(broken.values()).ifPresent(failure -> {
+            throw failure;
+        });
+        PlanReport report = new PlanReport(plan, outcomes);
+        listener.planFinished(report, Duration.between(start, clock.instant()));
+        return report;
+    }
+
+    private static String branchToLeaveOut(Stage stage, OperatorException failure) {
+        if (failure.failure().exitCode() == ExitCode.INTERRUPTED) {
+            throw failure;
+        }
+        return stage.branch().orElseThrow(() -> failure);
+    }
+
+    private List<StepOutcome> takeStage(Plan plan, Stage stage, PlanListener listener, Work work) {
+        Instant start = clock.instant();
+        listener.stageStarted(stage);
+        List<StepOutcome> outcomes;
+        try {
+            outcomes = outcomesOf(stage, listener, work);
+        } catch (InterruptedException e) {
+            throw interrupted(plan, stage, e);
+        }
+        listener.stageFinished(stage, outcomes, Duration.between(start, clock.instant()));
+        return outcomes;
+    }
+
+    private List<StepOutcome> outcomesOf(Stage stage, PlanListener listener, Work work) throws InterruptedException {
+        List<StepRun> runs = stage.steps().stream()
+                .map(step -> new StepRun(step, listener, clock))
+                .toList();
+        List<StepRun> inOrder = stage.order() == Stage.Order.ONE_BY_ONE ? inTurn(runs) : runs;
+        stage.question().ifPresent(question -> stopAt(question, inOrder, work.operator()));
+        return switch (stage.order()) {
+            case PARALLEL -> parallel.all(inOrder, work.on());
+            case ONE_BY_ONE -> oneByOne(inOrder, work);
+        };
+    }
+
+    private static void stopAt(Stage.Question question, List<StepRun> runs, PlanQuestions operator) {
+        Checkpoint first = new Checkpoint(question.text(), operator, () -> true);
+        for (int index = 0; index < runs.size(); index++) {
+            List<StepRun> later = runs.subList(index + 1, runs.size());
+            runs.get(index)
+                    .stopAt(question.last() ? new Checkpoint(question.text(), operator, () -> allDone(later)) : first);
+        }
+    }
+
+    private static boolean allDone(List<StepRun> runs) throws InterruptedException {
+        for (StepRun run : runs) {
+            if (!run.isDone()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private List<StepRun> inTurn(List<StepRun> runs) throws InterruptedException {
+        if (runs.size() == 1) {
+            return runs;
+        }
+        List<Integer> turns = parallel.all(runs, StepRun::turn);
+        return IntStream.range(0, runs.size())
+                .boxed()
+                .sorted(Comparator.comparing(turns::get))
+                .map(runs::get)
+                .toList();
+    }
+
+    private static List<StepOutcome> oneByOne(List<StepRun> runs, Work work) throws InterruptedException {
+        List<StepOutcome> outcomes = new ArrayList<>();
+        for (StepRun run : runs) {
+            StepOutcome outcome = work.on().on(run);
+            outcomes.add(outcome);
+            if (outcome.failure().isPresent() && work.stops()) {
+                break;
+            }
+        }
+        return outcomes;
+    }
+
+    private static OperatorException interrupted(Plan plan, Stage stage, InterruptedException cause) {
+        String what = "%s was interrupted during: %s".formatted(plan.name(), stage.title());
+        return new OperatorException(new Failure(what, plan.goOn() + " to go on", ExitCode.INTERRUPTED), cause);
+    }
+}

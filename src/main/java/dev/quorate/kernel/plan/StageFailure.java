@@ -1,0 +1,83 @@
+package dev.quorate.kernel.plan;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the failure of a stage: which stage, which targets and why, and how to continue. */
+final class StageFailure {
+
+    private StageFailure() {}
+
+    /** Finds an interruption by the operator. It is the only failure that ends a preview. */
+    static Optional<OperatorException> ofInterruption(Plan plan, Stage stage, List<StepOutcome> outcomes) {
+        return outcomes.stream()
+                .flatMap(outcome -> outcome.failure().stream())
+                .filter(failure -> failure.failure().exitCode() == ExitCode.INTERRUPTED)
+                .findFirst();
+    }
+
+    /** Combines {@code failures} into one. The first decides the exit code. */
+    static Optional<OperatorException> together(Collection<OperatorException> failures) {
+        List<OperatorException> all = List.copyOf(failures);
+        if (all.size() < 2) {
+            return all.stream().findFirst();
+        }
+        Set<String> hints = new LinkedHashSet<>();
+        all.forEach(each -> Optional.ofNullable(each.failure().hint()).ifPresent(hints::add));
+        String what = all.stream().map(each -> each.failure().what()).collect(Collectors.joining("\n"));
+        OperatorException first = all.getFirst();
+        return Optional.of(new OperatorException(
+                new Failure(what, String.join("; then ", hints), first.failure().exitCode()), first));
+    }
+
+    static Optional<OperatorException> of(Plan plan, Stage stage, List<StepOutcome> outcomes) {
+        List<StepOutcome> failed = outcomes.stream()
+                .filter(outcome -> outcome.failure().isPresent())
+                .toList();
+        if (failed.isEmpty()) {
+            return Optional.empty();
+        }
+        OperatorException first = failed.getFirst().failure().orElseThrow();
+        Failure failure = new Failure(
+                what(plan, stage, failed), hint(plan, failed), first.failure().exitCode());
+        return Optional.of(new OperatorException(failure, first));
+    }
+
+    private static String what(Plan plan, Stage stage, List<StepOutcome> failed) {
+        String what = "cannot %s on %s".formatted(stage.title(), reasons(failed));
+        return plan.stages().size() == 1 ? what : plan.name() + " stopped: " + what;
+    }
+
+    private static String reasons(List<StepOutcome> failed) {
+        return failed.stream()
+                .map(outcome ->
+                        outcome.step().target() + ": " + failureOf(outcome).what())
+                .collect(Collectors.joining("\n  and on "));
+    }
+
+    private static String hint(Plan plan, List<StepOutcome> failed) {
+        Set<String> remedies = new LinkedHashSet<>();
+        for (StepOutcome outcome : failed) {
+            @Nullable String remedy = failureOf(outcome).hint();
+            if (remedy != null) {
+                remedies.add(remedy);
+            }
+        }
+        if (plan.stages().size() > 1 || remedies.isEmpty()) {
+            remedies.add(plan.goOn() + " to go on from there");
+        }
+        return String.join("; then ", remedies);
+    }
+
+    private static Failure failureOf(StepOutcome outcome) {
+        return outcome.failure().orElseThrow().failure();
+    }
+}

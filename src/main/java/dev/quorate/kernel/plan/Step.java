@@ -1,0 +1,53 @@
+package dev.quorate.kernel.plan;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One idempotent change to one target. The step inspects the target first and changes only what is needed.
+ *
+ * <p>A step that fails throws {@link dev.quorate.base.failure.OperatorException}. The runner adds the stage and the target
+ * to its message.
+ */
+public interface Step {
+
+    /** What the step does, as an imperative: {@code write node configuration}. The same for all targets. */
+    String title();
+
+    /** The name of the host, member or cluster that it changes. */
+    String target();
+
+    /** Inspects the target. Must never change anything. */
+    StepState inspect() throws InterruptedException;
+
+    /** Changes the target. Called only after {@link #inspect} returned {@link StepState.Needed}. */
+    void apply() throws InterruptedException;
+
+    /** Whether {@code apply} changes anything. False for a step that only waits. */
+    default boolean changes() {
+        return true;
+    }
+
+    /** How far a long {@link #apply} has come: {@code 40 MB of 100 MB}. Called from another thread; must not block. */
+    default Optional<String> progress() {
+        return Optional.empty();
+    }
+
+    /** Notes for the operator after the change, such as where existing data was moved. */
+    default List<String> notes() {
+        return List.of();
+    }
+
+    /** Whether the last inspection found a secret that others can read. */
+    default boolean exposesSecrets() {
+        return false;
+    }
+
+    /**
+     * The position among the steps of a stage that run one by one: lower values first, equal values in the order of the
+     * plan. Called when the stage begins.
+     */
+    default int turn() throws InterruptedException {
+        return 0;
+    }
+}

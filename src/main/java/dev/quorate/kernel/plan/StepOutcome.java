@@ -1,0 +1,51 @@
+package dev.quorate.kernel.plan;
+
+import dev.quorate.base.failure.OperatorException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The outcome of one step.
+ *
+ * @param before result of the first inspection
+ * @param changed whether the step made a change
+ * @param failure why the step failed; empty if it is done or was only inspected
+ */
+public record StepOutcome(
+        Step step, StepState before, boolean changed, Optional<OperatorException> failure, Duration took) {
+
+    /** Whether the step was refused. Any other failure means that it could not inspect or change its target. */
+    public boolean refused() {
+        return before instanceof StepState.Blocked;
+    }
+
+    /** The warnings of {@code outcomes}, each once, after the targets that it concerns: {@code etcd1, etcd2: text}. */
+    public static List<String> warnings(List<StepOutcome> outcomes) {
+        Map<String, String> targets = new LinkedHashMap<>();
+        for (StepOutcome outcome : outcomes) {
+            if (outcome.before instanceof StepState.Done done) {
+                done.warnings()
+                        .forEach(warning ->
+                                targets.merge(warning, outcome.step.target(), (some, more) -> some + ", " + more));
+            }
+        }
+        return targets.entrySet().stream()
+                .map(warning -> warning.getValue() + ": " + warning.getKey())
+                .toList();
+    }
+
+    static StepOutcome unchanged(Step step, StepState state, Duration took) {
+        return new StepOutcome(step, state, false, Optional.empty(), took);
+    }
+
+    static StepOutcome changed(Step step, StepState before, Duration took) {
+        return new StepOutcome(step, before, true, Optional.empty(), took);
+    }
+
+    static StepOutcome failed(Step step, StepState before, OperatorException failure, Duration took) {
+        return new StepOutcome(step, before, false, Optional.of(failure), took);
+    }
+}

@@ -1,0 +1,142 @@
+package dev.quorate.kernel.plan;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Runs one step of a plan. */
+final class StepRun {
+
+    private final Step step;
+    private final PlanListener listener;
+    private final Clock clock;
+    private Checkpoint checkpoint = Checkpoint.NONE;
+    private Instant start;
+
+    StepRun(Step step, PlanListener listener, Clock clock) {
+        this.step = step;
+        this.listener = listener;
+        this.clock = clock;
+        this.start = clock.instant();
+    }
+
+    /** Asks at {@code newCheckpoint} before the step changes anything. */
+    void stopAt(Checkpoint newCheckpoint) {
+        checkpoint = newCheckpoint;
+    }
+
+    /** Whether the step has nothing to do; false if it cannot inspect its target. */
+    boolean isDone() throws InterruptedException {
+        try {
+            return step.inspect() instanceof StepState.Done;
+        } catch (OperatorException e) {
+            return false;
+        }
+    }
+
+    /** Inspects the target, changes it if needed, and inspects it again. */
+    StepOutcome make(StepGate gate) throws InterruptedException {
+        start = clock.instant();
+        return finish(takeTo(state -> applied(state, gate)));
+    }
+
+    /**
+     * Only inspects the target.
+     *
+     * @param awaited title of an earlier step that has something to do. If this step cannot inspect its target, its
+     *     state is reported as unknown until then
+     */
+    StepOutcome look(Optional<String> awaited) throws InterruptedException {
+        start = clock.instant();
+        StepOutcome outcome = takeTo(state -> StepOutcome.unchanged(step, state, took()));
+        if (awaited.isPresent() && couldNotLook(outcome)) {
+            return finish(StepOutcome.unchanged(step, StepState.unknownUntil(awaited.get()), took()));
+        }
+        return finish(outcome);
+    }
+
+    private static boolean couldNotLook(StepOutcome outcome) {
+        return outcome.before() instanceof StepState.UnknownUntil
+                && outcome.failure()
+                        .filter(failure -> failure.failure().exitCode() != ExitCode.INTERRUPTED)
+                        .isPresent();
+    }
+
+    /** The step's turn; 0 if it cannot be determined. The cause is reported when the step is inspected. */
+    int turn() throws InterruptedException {
+        try {
+            return step.turn();
+        } catch (OperatorException e) {
+            return 0;
+        }
+    }
+
+    /** Handles a step that has something to do, or whose state is not known yet. */
+    @FunctionalInterface
+    private interface Answer {
+        StepOutcome to(StepState open) throws InterruptedException;
+    }
+
+    private StepOutcome takeTo(Answer answer) throws InterruptedException {
+        StepState found = StepState.unknownUntil(step.title());
+        try {
+            found = step.inspect();
+            listener.stepInspected(step, found);
+            return switch (found) {
+                case StepState.Done done -> StepOutcome.unchanged(step, done, took());
+                case StepState.Needed needed -> answer.to(needed);
+                case StepState.UnknownUntil unknown -> answer.to(unknown);
+                case StepState.Blocked blocked -> failed(found, refused(blocked));
+            };
+        } catch (OperatorException e) {
+            return failed(found, e);
+        }
+    }
+
+    private StepOutcome applied(StepState open, StepGate gate) throws InterruptedException {
+        if (open instanceof StepState.UnknownUntil later) {
+            return failed(open, OperatorException.of(ExitCode.ERROR, stillOpen(later)));
+        }
+        if (checkpoint.heldUp()) {
+            return takeTo(state -> applied(state, gate));
+        }
+        gate.before(step);
+        listener.stepApplying(step);
+        step.apply();
+        return switch (step.inspect()) {
+            case StepState.Done done when step.changes() -> StepOutcome.changed(step, open, took());
+            case StepState.Done done -> StepOutcome.unchanged(step, done, took());
+            case StepState.Needed(String why, var changes) ->
+                failed(open, OperatorException.of(ExitCode.ERROR, "still to be done afterwards: " + why));
+            case StepState.UnknownUntil(String earlier, String why, var changes) ->
+                failed(open, OperatorException.of(ExitCode.ERROR, "unknown afterwards, until: " + earlier));
+            case StepState.Blocked blocked -> failed(open, refused(blocked));
+        };
+    }
+
+    private static String stillOpen(StepState.UnknownUntil later) {
+        return later.why().isEmpty()
+                ? "still unknown after: " + later.step()
+                : "%s, but that waits for '%s', which is not done".formatted(later.why(), later.step());
+    }
+
+    private StepOutcome finish(StepOutcome outcome) {
+        listener.stepFinished(outcome);
+        return outcome;
+    }
+
+    private StepOutcome failed(StepState found, OperatorException failure) {
+        return StepOutcome.failed(step, found, failure, took());
+    }
+
+    private static OperatorException refused(StepState.Blocked blocked) {
+        return OperatorException.of(ExitCode.ERROR, blocked.reason(), blocked.remedy());
+    }
+
+    private Duration took() {
+        return Duration.between(start, clock.instant());
+    }
+}

@@ -1,0 +1,107 @@
+package dev.quorate.kernel.plan;
+
+import java.util.Collection;
+import java.util.List;
+
+/** The result of an inspection. */
+public sealed interface StepState {
+
+    /**
+     * Nothing to do.
+     *
+     * @param found what is there already: {@code etcd 3.5.30 at /usr/bin/etcd}; may be empty
+     * @param warnings for the operator
+     * @param differs whether the warnings report differences that the step leaves to the operator
+     */
+    record Done(String found, List<String> warnings, boolean differs) implements StepState {
+        public Done {
+            warnings = List.copyOf(warnings);
+        }
+    }
+
+    /**
+     * There is something to do.
+     *
+     * @param why what is missing or different: {@code certificate expires in 3 days}
+     * @param changes what applying would change; may be empty
+     */
+    record Needed(String why, List<Change> changes) implements StepState {
+        public Needed {
+            changes = List.copyOf(changes);
+        }
+    }
+
+    /**
+     * Not known until another step has run. Expected only in a preview; a step that is still unknown in a real run
+     * fails.
+     *
+     * @param step the title of that step, with its target if only that one matters
+     * @param why what will have to be done then; empty if that is not known yet
+     * @param changes the changes that are already known, as in {@link Needed}: the files it will write
+     */
+    record UnknownUntil(String step, String why, List<Change> changes) implements StepState {
+        public UnknownUntil {
+            changes = List.copyOf(changes);
+        }
+
+        /** The text shown in a preview. */
+        public String text() {
+            return why.isEmpty() ? "known only after '" + step + "'" : why + "; waits for '" + step + "'";
+        }
+    }
+
+    /**
+     * The step must not or cannot run, and no other step of the plan will change that.
+     *
+     * @param reason what prevents it
+     * @param remedy what the operator can do about it
+     */
+    record Blocked(String reason, String remedy) implements StepState {}
+
+    static StepState done() {
+        return done("");
+    }
+
+    static StepState done(String found) {
+        return new Done(found, List.of(), false);
+    }
+
+    static StepState done(String found, List<String> warnings) {
+        return new Done(found, warnings, false);
+    }
+
+    /** The step has nothing to do, but there are differences that it leaves to the operator. */
+    static StepState leaving(String found, List<String> differences) {
+        return new Done(found, differences, !differences.isEmpty());
+    }
+
+    static StepState needed(String why) {
+        return new Needed(why, List.of());
+    }
+
+    static StepState needed(String why, List<Change> changes) {
+        return new Needed(why, changes);
+    }
+
+    /** @param changes as text that is only shown; no other step depends on it */
+    static StepState needed(String why, Collection<String> changes) {
+        return new Needed(why, Change.all(changes));
+    }
+
+    static StepState unknownUntil(String step) {
+        return new UnknownUntil(step, "", List.of());
+    }
+
+    static StepState unknownUntil(String step, Collection<String> changes) {
+        return new UnknownUntil(step, "", Change.all(changes));
+    }
+
+    /** There is something to do, but not before {@code step} has run. */
+    static StepState waiting(String why, String step) {
+        return new UnknownUntil(step, why, List.of());
+    }
+
+    static StepState blocked(String reason, String remedy) {
+        return new Blocked(reason, remedy);
+    }
+}

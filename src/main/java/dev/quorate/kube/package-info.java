@@ -1,5 +1,0 @@
-/** The {@code kube} commands, which read the objects of Kubernetes from etcd without an API server. They never write. */
-@NullMarked
-package dev.quorate.kube;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,218 @@
+package dev.quorate.model.nodeconfig;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.PeerUrls;
+import dev.quorate.kernel.finding.Checks;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Findings;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Checks the configuration of a member. */
+public final class ConfigurationChecks {
+
+    private static final Pattern USUAL_TOKENS = Pattern.compile("etcd-cluster(-\\d+)?");
+
+    private static final List<Setting> URLS = List.of(
+            Setting.LISTEN_PEER_URLS,
+            Setting.LISTEN_CLIENT_URLS,
+            Setting.LISTEN_METRICS_URLS,
+            Setting.INITIAL_ADVERTISE_PEER_URLS,
+            Setting.ADVERTISE_CLIENT_URLS);
+
+    private static final Checks<ConfigurationChecks> ALL = Checks.of(
+            ConfigurationChecks::urls,
+            ConfigurationChecks::clients,
+            ConfigurationChecks::peers,
+            ConfigurationChecks::trustedClients,
+            ConfigurationChecks::trustedPeers,
+            ConfigurationChecks::metrics,
+            ConfigurationChecks::initialCluster,
+            ConfigurationChecks::ownEntry,
+            ConfigurationChecks::token,
+            ConfigurationChecks::authToken,
+            ConfigurationChecks::dataDirectory);
+
+    private final String member;
+    private final NodeSettings settings;
+
+    private ConfigurationChecks(String member, NodeSettings settings) {
+        this.member = member;
+        this.settings = settings;
+    }
+
+    /** @param member the name of the member */
+    public static List<Finding> of(String member, NodeSettings settings) {
+        return ALL.findings(new ConfigurationChecks(member, settings));
+    }
+
+    /** etcd does not start with URLs that its {@code types.NewURLs} refuses, or with a DNS name to listen on. */
+    private void urls(Findings findings) {
+        for (Setting setting : URLS) {
+            for (String url : settings.list(setting)) {
+                flaw(setting, url)
+                        .ifPresent(why -> findings.blocker(
+                                "%s of %s has %s, so etcd does not start: %s"
+                                        .formatted(setting.flag(), member, url, why),
+                                "write https://ADDRESS:PORT, with commas between several"));
+            }
+        }
+    }
+
+    private static Optional<String> flaw(Setting setting, String url) {
+        Optional<String> flaw = PeerUrls.flaw(url);
+        if (flaw.isPresent() || !setting.flag().startsWith("listen") || !url.startsWith("http")) {
+            return flaw;
+        }
+        String host = new Endpoint(url).host();
+        boolean name = host.matches(".*[G-Zg-z].*") && host.indexOf(':') < 0 && !host.equals("localhost");
+        return name ? Optional.of("it listens on addresses, not on names") : Optional.empty();
+    }
+
+    private void clients(Findings findings) {
+        port(Setting.LISTEN_CLIENT_URLS, Setting.CERT_FILE, Setting.KEY_FILE, Setting.AUTO_TLS, findings);
+    }
+
+    private void peers(Findings findings) {
+        port(Setting.LISTEN_PEER_URLS, Setting.PEER_CERT_FILE, Setting.PEER_KEY_FILE, Setting.PEER_AUTO_TLS, findings);
+    }
+
+    private void port(Setting urls, Setting certificate, Setting key, Setting auto, Findings findings) {
+        for (String url : settings.list(urls)) {
+            if (new Endpoint(url).secure() && !settings.get(auto).equals(Optional.of("true"))) {
+                require(certificate, url, findings);
+                require(key, url, findings);
+            } else if (url.startsWith("http://")) {
+                findings.warning(
+                        member + " listens in the clear on " + url,
+                        "write https:// in " + urls.flag() + " of " + member);
+            }
+        }
+    }
+
+    /** Only a note: metrics and health need no client certificate, and most clusters serve them over plain HTTP. */
+    private void metrics(Findings findings) {
+        for (String url : settings.list(Setting.LISTEN_METRICS_URLS)) {
+            if (url.startsWith("http://") && !url.contains("//127.") && !url.contains("//localhost")) {
+                findings.note(
+                        member + " shows metrics and health in the clear on " + url + " to anyone who can reach it",
+                        "restrict access with a firewall");
+            }
+        }
+    }
+
+    private void require(Setting setting, String url, Findings findings) {
+        if (settings.get(setting).isEmpty()) {
+            findings.blocker(
+                    member + " listens on " + url + " but has no " + setting.flag() + ", so etcd does not start",
+                    "set " + setting.flag() + " of " + member);
+        }
+    }
+
+    private void trustedClients(Findings findings) {
+        trust("client", Setting.CERT_FILE, Setting.CLIENT_CERT_AUTH, Setting.TRUSTED_CA_FILE, findings);
+    }
+
+    private void trustedPeers(Findings findings) {
+        trust("member", Setting.PEER_CERT_FILE, Setting.PEER_CLIENT_CERT_AUTH, Setting.PEER_TRUSTED_CA_FILE, findings);
+    }
+
+    /** A trusted CA is enough to make etcd require client certificates (see its {@code transport.TLSInfo}). */
+    private void trust(String whom, Setting certificate, Setting authentication, Setting authority, Findings findings) {
+        if (settings.get(certificate).isEmpty()) {
+            return;
+        }
+        boolean asks = settings.get(authentication).equals(Optional.of("true"));
+        if (settings.get(authority).isPresent()) {
+            return;
+        }
+        if (asks) {
+            findings.warning(
+                    member + " takes a " + whom + " that any CA of its host's system signed",
+                    "set " + authority.flag() + " of " + member);
+        } else {
+            findings.warning(
+                    member + " takes any " + whom + ", with a certificate or without",
+                    "set " + authentication.flag() + " and " + authority.flag() + " of " + member);
+        }
+    }
+
+    private void initialCluster(Findings findings) {
+        Set<String> names = new HashSet<>();
+        Set<String> urls = new HashSet<>();
+        for (String entry : settings.list(Setting.INITIAL_CLUSTER)) {
+            int equals = entry.indexOf('=');
+            names.add(entry.substring(0, Math.max(equals, 0)));
+            if (!urls.add(entry.substring(equals + 1))) {
+                findings.blocker(
+                        "two members of initial-cluster of " + member + " share " + entry.substring(equals + 1),
+                        "give each member its own address");
+            }
+        }
+        if (!names.isEmpty() && !names.contains(member)) {
+            findings.blocker(
+                    "initial-cluster of " + member + " does not name " + member + " itself",
+                    "name it as " + Setting.NAME.flag() + " does");
+        }
+    }
+
+    /** If the two URLs differ, etcd resolves both and refuses to start unless they have the same address. */
+    private void ownEntry(Findings findings) {
+        Optional<String> advertised =
+                settings.get(Setting.INITIAL_ADVERTISE_PEER_URLS).filter(urls -> urls.indexOf(',') < 0);
+        for (String entry : settings.list(Setting.INITIAL_CLUSTER)) {
+            String url = entry.substring(entry.indexOf('=') + 1);
+            if (entry.startsWith(member + "=")
+                    && advertised.filter(own -> !own.equals(url)).isPresent()) {
+                findings.note(
+                        "initial-cluster of " + member + " has " + url + " for it, initial-advertise-peer-urls "
+                                + advertised.get() + ": etcd starts only if both are one address",
+                        "write the same in both");
+            }
+        }
+    }
+
+    /** Members of two clusters with the same token and overlapping addresses can mistake each other for peers. */
+    private void token(Findings findings) {
+        Optional<String> token = settings.get(Setting.INITIAL_CLUSTER_TOKEN);
+        if (settings.get(Setting.INITIAL_CLUSTER).isPresent()
+                && token.filter(own -> !USUAL_TOKENS.matcher(own).matches()).isEmpty()) {
+            findings.warning(
+                    member
+                            + token.map(own -> " has the token " + own + ", which many clusters have")
+                                    .orElse(" has no initial-cluster-token, so it has etcd's default, like many"
+                                            + " clusters"),
+                    "set initial-cluster-token of " + member + " to a word of this cluster's own before it is made");
+        }
+    }
+
+    private void authToken(Findings findings) {
+        settings.get(Setting.AUTH_TOKEN)
+                .flatMap(AuthToken::flaw)
+                .ifPresent(why -> findings.blocker(
+                        "auth-token of %s keeps etcd from starting: %s".formatted(member, why),
+                        "write simple, or jwt,pub-key=FILE,priv-key=FILE,sign-method=RS256,ttl=10m"));
+    }
+
+    /** Certificates in the data directory are lost when it is cleaned or restored. */
+    private void dataDirectory(Findings findings) {
+        Optional<Path> data = settings.path(Setting.DATA_DIR);
+        if (data.isEmpty()) {
+            findings.note(
+                    member + " has no data-dir: unless its unit sets one, the data is below wherever etcd is started",
+                    "set data-dir of " + member + ", such as /var/lib/etcd");
+        }
+        for (Setting setting : List.of(Setting.CERT_FILE, Setting.PEER_CERT_FILE)) {
+            Optional<Path> file = settings.path(setting);
+            if (data.isPresent() && file.isPresent() && file.get().startsWith(data.get())) {
+                findings.warning(
+                        setting.flag() + " of " + member + " lies in its data directory " + data.get(),
+                        "put certificates into a folder of their own, such as /etc/etcd/pki");
+            }
+        }
+    }
+}

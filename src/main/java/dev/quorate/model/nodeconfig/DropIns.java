@@ -1,0 +1,96 @@
+package dev.quorate.model.nodeconfig;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The drop-ins of units, {@code etcd.service.d/*.conf}. systemd reads them in the order of their file names, whichever folder
+ * they are in. Of two files with the same name, it reads only the one in the folder with the higher precedence
+ * (systemd.unit(5)).
+ *
+ * @param texts the content of each file by its path
+ */
+public record DropIns(Map<Path, String> texts) {
+
+    private static final String SERVICE = ".service";
+    private static final String FOLDER = ".service.d";
+    private static final String ALL = "service.d";
+    private static final String ENDING = ".conf";
+
+    public static DropIns among(Map<Path, String> texts) {
+        Map<Path, String> found = new TreeMap<>();
+        texts.forEach((path, text) -> {
+            if (isOne(path)) {
+                found.put(path, text);
+            }
+        });
+        return new DropIns(found);
+    }
+
+    public static boolean isOne(Path path) {
+        String folder = folder(path);
+        return path.toString().endsWith(ENDING) && (folder.endsWith(FOLDER) || folder.equals(ALL));
+    }
+
+    private static String folder(Path path) {
+        Path parent = path.getParent();
+        return parent == null ? "" : String.valueOf(parent.getFileName());
+    }
+
+    /** The folders next to {@code file} that can have drop-ins for this unit. */
+    public static List<Path> foldersOf(Path file) {
+        return folders(String.valueOf(file.getFileName())).stream()
+                .map(file::resolveSibling)
+                .toList();
+    }
+
+    /**
+     * The names of the drop-in folders, highest precedence first: those of the unit itself, its template, its prefixes
+     * ({@code etcd-} for {@code etcd-a@b.service}) and all services.
+     */
+    private static List<String> folders(String unit) {
+        String bare = unit.endsWith(SERVICE) ? unit.substring(0, unit.length() - SERVICE.length()) : unit;
+        Set<String> folders = new LinkedHashSet<>();
+        folders.add(bare + FOLDER);
+        int at = bare.indexOf('@');
+        String prefix = at < 0 ? bare : bare.substring(0, at);
+        if (at >= 0) {
+            folders.add(prefix + "@" + FOLDER);
+        }
+        for (int dash = prefix.lastIndexOf('-'); dash >= 0; dash = prefix.lastIndexOf('-', dash - 1)) {
+            folders.add(prefix.substring(0, dash + 1) + FOLDER);
+        }
+        folders.add(ALL);
+        return List.copyOf(folders);
+    }
+
+    /** The {@code text} of the unit {@code file}, followed by all its drop-ins. */
+    public String appendedTo(Path file, String text) {
+        List<String> folders = folders(String.valueOf(file.getFileName()));
+        List<Path> candidates = new ArrayList<>(texts.keySet());
+        candidates.removeIf(path -> !folders.contains(folder(path)));
+        candidates.sort(Comparator.comparingInt((Path path) -> folders.indexOf(folder(path)))
+                .thenComparingInt(DropIns::distance));
+        Map<String, String> byName = new TreeMap<>();
+        candidates.forEach(path -> byName.putIfAbsent(String.valueOf(path.getFileName()), texts.get(path)));
+        return text + "\n" + String.join("\n", byName.values());
+    }
+
+    /** Lower values take precedence: {@code /etc} for the administrator, {@code /run} until the next boot, then packages. */
+    private static int distance(Path path) {
+        String text = "/" + path;
+        if (text.contains("/etc/")) {
+            return 0;
+        }
+        if (text.contains("/run/")) {
+            return 1;
+        }
+        return text.contains("/usr/local/lib/") ? 2 : text.contains("/lib/") ? 3 : 0;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.quorate.model.nodeconfig;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.GoDuration;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The options of one member, in the order of {@link Setting}.
+ *
+ * @param values as etcd's flags accept them, valid for their kind
+ */
+public record NodeSettings(Map<Setting, String> values) {
+
+    public static final NodeSettings NONE = new NodeSettings(Map.of());
+
+    public NodeSettings {
+        Map<Setting, String> ordered = new TreeMap<>(values);
+        ordered.replaceAll(Setting::canonical);
+        ordered.forEach(NodeSettings::requireValid);
+        values = Collections.unmodifiableMap(ordered);
+    }
+
+    /** These settings with {@code setting} set to {@code value}. */
+    public NodeSettings with(Setting setting, Object value) {
+        Map<Setting, String> more = new TreeMap<>(values);
+        more.put(setting, String.valueOf(value));
+        return new NodeSettings(more);
+    }
+
+    public Optional<String> get(Setting setting) {
+        return Optional.ofNullable(values.get(setting));
+    }
+
+    /** The path in the value of {@code setting}; empty if it is not set or not a path that this machine could have. */
+    public Optional<Path> path(Setting setting) {
+        return get(setting).flatMap(LaunchReader::path);
+    }
+
+    /** The items of a comma-separated setting; none if it is not set. */
+    public List<String> list(Setting setting) {
+        return Arrays.stream(get(setting).orElse("").split(","))
+                .map(String::strip)
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    /**
+     * These settings under the names that they have in {@code version} of etcd.
+     *
+     * @throws OperatorException naming every setting that this version does not have, or does not read from {@code form}
+     */
+    public NodeSettings namedFor(EtcdVersion version, ConfigurationForm form) {
+        Translation translation = new Translation(version, form);
+        List<Failure> failures = values.entrySet().stream()
+                .flatMap(entry -> translation.take(entry.getKey(), entry.getValue()).stream())
+                .toList();
+        if (failures.isEmpty()) {
+            return new NodeSettings(translation.settings());
+        }
+        String all = failures.stream().map(Failure::what).collect(Collectors.joining("; "));
+        throw new OperatorException(
+                new Failure(all, failures.getFirst().hint(), failures.getFirst().exitCode()));
+    }
+
+    /** Whether {@code version} of etcd accepts all these settings in {@code form}. */
+    public boolean fit(EtcdVersion version, ConfigurationForm form) {
+        Translation translation = new Translation(version, form);
+        return values.entrySet().stream()
+                .allMatch(entry ->
+                        translation.take(entry.getKey(), entry.getValue()).isEmpty());
+    }
+
+    private static void requireValid(Setting setting, String value) {
+        boolean valid = switch (setting.kind()) {
+            case TEXT ->
+                isLine(value) && (setting.words().isEmpty() || setting.words().contains(value));
+            case LIST -> isLine(value);
+            case NUMBER -> WholeNumber.unsigned(value).isPresent();
+            case INTEGER -> WholeNumber.signed(value).isPresent();
+            case BOOLEAN -> value.equals("true") || value.equals("false");
+            case DURATION -> GoDuration.parse(value).isPresent();
+            case GATES -> FeatureGates.isValid(value);
+            case SECTION -> false;
+        };
+        if (!valid) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "\"%s\" is not a valid value for --%s".formatted(value, setting.flag()),
+                    "it takes " + expected(setting));
+        }
+    }
+
+    private static boolean isLine(String value) {
+        return value.lines().count() <= 1 && value.indexOf('\0') < 0;
+    }
+
+    private static String expected(Setting setting) {
+        return setting.words().isEmpty() ? setting.kind().asFlag() : "one of " + String.join(", ", setting.words());
+    }
+}

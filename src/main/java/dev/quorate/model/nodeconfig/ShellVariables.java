@@ -1,0 +1,34 @@
+package dev.quorate.model.nodeconfig;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the assignments in a file that a shell sources with {@code . FILE}, and reports any other commands in it. */
+final class ShellVariables {
+
+    private final Map<String, String> values = new LinkedHashMap<>();
+    private final List<String> faults = new ArrayList<>();
+
+    private ShellVariables() {}
+
+    static ConfigurationVariables of(String text) {
+        ShellVariables reader = new ShellVariables();
+        ShellWords.each(text, name -> reader.values.getOrDefault(name, ""), reader::take);
+        return new ConfigurationVariables(reader.values, reader.faults);
+    }
+
+    private void take(List<String> command) {
+        boolean exports = command.getFirst().equals("export");
+        boolean silent = exports || command.getFirst().equals("set");
+        for (String word : exports ? command.subList(1, command.size()) : command) {
+            if (ShellWords.isAssignment(word)) {
+                values.put(ShellWords.name(word), ShellWords.value(word));
+            } else if (!silent) {
+                faults.add("\"" + String.join(" ", command) + "\" sets no variable");
+                return;
+            }
+        }
+    }
+}

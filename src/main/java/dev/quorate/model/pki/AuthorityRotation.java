@@ -1,0 +1,184 @@
+package dev.quorate.model.pki;
+
+import dev.quorate.adapter.x509.AuthorityRequest;
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateAuthority;
+import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.adapter.x509.IssuedCertificate;
+import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Replaces the authority of a store by a new one, without interrupting clients that trust what they should. First both
+ * authorities are trusted, then the new one signs all certificates, then the old one is dropped. The new one is kept in a
+ * store of its own, {@code next}, until the end, so the files show how far an interrupted rotation has come.
+ */
+public final class AuthorityRotation {
+
+    private static final String NEXT = "next";
+    private static final String TRUSTED = "trusted.crt";
+
+    private final PkiStore store;
+    private final PkiStore next;
+    private final Clock clock;
+
+    public AuthorityRotation(PkiStore store, Clock clock) {
+        this.store = store;
+        this.clock = clock;
+        this.next = PkiStore.at(store.directory().resolve(NEXT), clock);
+    }
+
+    /** Whether a rotation has started and not finished. */
+    public boolean isOpen() {
+        return next.hasAuthority() && Files.exists(trusted());
+    }
+
+    /** Whether the new authority is the one that signs. The store may still have certificates signed by the old one. */
+    public boolean isAdopted() {
+        return isOpen() && store.authorityCertificate().equals(next.authorityCertificate());
+    }
+
+    /** Whether the store still trusts the old authority. */
+    public boolean trustsFormer() {
+        return isOpen()
+                && (!isAdopted() || store.authorityChain().certificates().size() > 1);
+    }
+
+    /**
+     * Whether the new authority has replaced the old one in this store. Hosts may still have certificates signed by the old
+     * one.
+     */
+    public boolean isFinished() {
+        return isAdopted() && !trustsFormer() && unsigned().isEmpty();
+    }
+
+    /**
+     * Whether the authority to replace has expired, so that nobody trusts it any more. This stays so until the rotation has
+     * ended, as hosts may still have its certificates.
+     */
+    public boolean hasExpired() {
+        return !former().validity().holdsAt(clock.instant());
+    }
+
+    private Certificate former() {
+        if (!isAdopted()) {
+            return store.authorityCertificate();
+        }
+        return PemFiles.certificates(trusted()).stream().skip(1).findFirst().orElseGet(store::authorityCertificate);
+    }
+
+    /** @throws OperatorException if the store does not have the authority's key, which is needed to replace it */
+    public void requireSigner() {
+        if (!store.signsHere()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the key of the CA is not in " + store.directory(),
+                    "replace the CA where its key is, and take the new one in with pki import");
+        }
+    }
+
+    /** The file with the certificates of both authorities, the new one first. */
+    public Path trusted() {
+        return next.directory().resolve(TRUSTED);
+    }
+
+    /**
+     * Creates the new authority, unless it already exists.
+     *
+     * @throws OperatorException if the old authority's key is encrypted and there is no new authority yet: the operator must
+     *     create it and choose its passphrase
+     */
+    public void prepare(AuthorityRequest request) {
+        if (!next.hasAuthority()) {
+            requirePlainKey();
+            next.ensureAuthority(request);
+        }
+        if (isOpen()) {
+            return;
+        }
+        List<Certificate> both = new ArrayList<>(List.of(next.authorityCertificate()));
+        both.addAll(store.authorityChain().certificates());
+        try {
+            FolderFiles.draft(trusted(), new CertificateChain(both).pemBytes(), FolderFiles.PUBLIC);
+        } catch (IOException e) {
+            throw unwritable(trusted(), e);
+        }
+    }
+
+    private void requirePlainKey() {
+        if (PemFiles.isEncryptedKey(store.authorityKeyFile())) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the key of the CA is encrypted, and that of the new one should be too",
+                    "make the new CA first: pki init --encrypt --directory " + next.directory());
+        }
+    }
+
+    /** The certificates that the new authority has not signed yet, except revoked ones. */
+    public List<IssuedCertificate> unsigned() {
+        Set<String> revoked = new StoreRevocations(store).serials();
+        Certificate authority = next.authorityCertificate();
+        return store.certificates().stream()
+                .filter(each -> !each.certificate().isSignedBy(authority))
+                .filter(each -> !revoked.contains(each.certificate().serialText()))
+                .toList();
+    }
+
+    /**
+     * Makes the new authority sign all certificates again, with their existing keys. From then on, the store trusts both
+     * authorities.
+     */
+    public void adopt(PassphraseSource passphrases) {
+        CertificateAuthority authority = next.authority(passphrases);
+        if (!isAdopted()) {
+            put(new CertificateChain(PemFiles.certificates(trusted())));
+        }
+        new StoreRenewals(store).renew(authority, unsigned(), false);
+    }
+
+    /** Makes the store trust only the new authority. */
+    public void dropFormer() {
+        put(new CertificateChain(List.of(next.authorityCertificate())));
+    }
+
+    private void put(CertificateChain chain) {
+        try {
+            byte[] key = Files.readAllBytes(next.authorityKeyFile());
+            store.putAuthority(chain, Optional.of(key), store.authorityFiles());
+        } catch (IOException e) {
+            throw unwritable(next.authorityKeyFile(), e);
+        }
+    }
+
+    /** Deletes the store {@code next} once the rotation is finished. */
+    public void end() {
+        if (!isFinished()) {
+            throw new IllegalStateException("the rotation has not come to its end");
+        }
+        try {
+            for (Path folder : FolderFiles.list(next.directory())) {
+                if (FolderFiles.isFolder(folder)) {
+                    FolderFiles.deleteFolder(folder);
+                }
+            }
+            FolderFiles.deleteFolder(next.directory());
+        } catch (IOException e) {
+            throw unwritable(next.directory(), e);
+        }
+    }
+
+    private static OperatorException unwritable(Path path, IOException cause) {
+        return new OperatorException(Failure.of(ExitCode.IO, "cannot read or write " + path), cause);
+    }
+}

@@ -1,0 +1,128 @@
+package dev.quorate.model.pki;
+
+import dev.quorate.adapter.x509.CertificateAuthority;
+import dev.quorate.adapter.x509.IssuedCertificate;
+import dev.quorate.adapter.x509.Pem;
+import dev.quorate.adapter.x509.RevocationList;
+import dev.quorate.adapter.x509.RevocationReason;
+import dev.quorate.adapter.x509.Validity;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The revoked certificates of a store, and the revocation list that etcd reads as {@code client-crl-file}. */
+public final class StoreRevocations {
+
+    /** The revocation list in PEM. etcd's {@code client-crl-file} accepts PEM and DER (Go's {@code x509.ParseCRL}). */
+    public static final String LIST = "ca.crl";
+
+    private final PkiStore store;
+
+    public StoreRevocations(PkiStore store) {
+        this.store = store;
+    }
+
+    /** Serials in lower-case hexadecimal. */
+    public Set<String> serials() {
+        return entries().stream().map(entry -> entry.get("serial")).collect(Collectors.toSet());
+    }
+
+    private List<IndexEntry> entries() {
+        return store.entries().stream()
+                .filter(entry -> entry.is(IndexEntry.Event.REVOKED))
+                .toList();
+    }
+
+    /** @param serials all that this call revoked: that of the current certificate, then those of earlier ones with its name */
+    public record Revoked(List<String> serials, Path list) {
+        public Revoked {
+            serials = List.copyOf(serials);
+        }
+    }
+
+    /**
+     * Revokes {@code certificate} and writes the revocation list. Earlier certificates of the same name that have not expired
+     * are revoked too, as they would still give access, in particular with a key that a renewal kept.
+     */
+    public Revoked revoke(
+            CertificateAuthority authority,
+            IssuedCertificate certificate,
+            RevocationReason reason,
+            Duration listValidity) {
+        String serial = certificate.certificate().serialText();
+        if (serials().contains(serial)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    certificate.name() + " with serial " + serial + " is revoked already",
+                    "pki crl writes the list again");
+        }
+        if (!certificate.certificate().isSignedBy(authority.certificate())) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    certificate.name() + " was not signed by this CA but by "
+                            + certificate.certificate().issuer(),
+                    "only the CA that signed it can revoke it");
+        }
+        List<String> all = new ArrayList<>(List.of(serial));
+        all.addAll(earlier(certificate));
+        List<IndexEntry> added = all.stream()
+                .map(each -> store.folder()
+                        .entry(IndexEntry.Event.REVOKED, certificate.name())
+                        .with("serial", each)
+                        .with("reason", reason.word()))
+                .toList();
+        return new Revoked(all, write(authority, added, listValidity));
+    }
+
+    private List<String> earlier(IssuedCertificate certificate) {
+        Set<String> revoked = serials();
+        Instant now = store.folder().clock().instant();
+        return store.entries().stream()
+                .filter(entry -> entry.get("name").equals(certificate.name())
+                        && !entry.get("until").isEmpty()
+                        && Instant.parse(entry.get("until")).isAfter(now))
+                .map(entry -> entry.get("serial"))
+                .filter(serial -> !serial.equals(certificate.certificate().serialText()) && !revoked.contains(serial))
+                .distinct()
+                .toList();
+    }
+
+    /** Writes the revocation list again, with a later expiry. */
+    public Path refresh(CertificateAuthority authority, Duration listValidity) {
+        return write(authority, List.of(), listValidity);
+    }
+
+    private Path write(CertificateAuthority authority, List<IndexEntry> added, Duration listValidity) {
+        List<IndexEntry> revoked = new ArrayList<>(entries());
+        revoked.addAll(added);
+        byte[] list = list(authority, revoked, listValidity);
+        Pem pem = new Pem("X509 CRL", list);
+        store.folder().write(added, transaction -> transaction.putPublic(LIST, pem.bytes()));
+        return store.folder().file(LIST);
+    }
+
+    private byte[] list(CertificateAuthority authority, List<IndexEntry> entries, Duration validity) {
+        Instant now = store.folder().clock().instant();
+        List<RevocationList.Entry> revoked =
+                entries.stream().map(StoreRevocations::revoked).toList();
+        return new RevocationList(revoked, now, Validity.from(now, validity.plus(Validity.BACKDATE))).signed(authority);
+    }
+
+    private static RevocationList.Entry revoked(IndexEntry entry) {
+        return new RevocationList.Entry(
+                new BigInteger(entry.get("serial"), 16), Instant.parse(entry.get("time")), reason(entry));
+    }
+
+    private static RevocationReason reason(IndexEntry entry) {
+        return RevocationReason.valueOf(
+                entry.get("reason").toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+}

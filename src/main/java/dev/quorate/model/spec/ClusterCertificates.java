@@ -1,0 +1,201 @@
+package dev.quorate.model.spec;
+
+import dev.quorate.adapter.x509.AlternativeName;
+import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.adapter.x509.CertificateRequest;
+import dev.quorate.adapter.x509.CertificateTemplate;
+import dev.quorate.adapter.x509.MemberNames;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.pki.PkiPlan;
+import dev.quorate.model.spec.CertificatesSpec.Role;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Which certificates a cluster needs, and where they go. */
+public record ClusterCertificates(ClusterSpec spec) {
+
+    private static final Set<CertificateProfile> SERVER =
+            Set.of(CertificateProfile.SERVER, CertificateProfile.COMBINED);
+    private static final Set<CertificateProfile> PEER = Set.of(CertificateProfile.PEER, CertificateProfile.COMBINED);
+
+    /** A certificate and its key on a host. */
+    public record Pair(Path certificate, Path key) {}
+
+    /** @throws OperatorException if the members use no certificates */
+    public void requireUsed() {
+        if (!spec.tls().needsCertificates()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the members of %s use no certificates of a CA".formatted(spec.name()),
+                    "see configuration.tls in its cluster file; for another PKI, pki commands take --directory");
+        }
+    }
+
+    /** All certificates of the cluster. */
+    public PkiPlan plan() {
+        CertificatesSpec certificates = spec.certificates();
+        return new PkiPlan(
+                certificates.mode(),
+                certificates.sharedName(),
+                spec.members().stream().map(ClusterCertificates::names).toList(),
+                alternatives(certificates.names().loopback()),
+                alternatives(certificates.names().extra()),
+                certificates.clients(),
+                templates());
+    }
+
+    private static MemberNames names(NodeSpec member) {
+        List<String> texts = new ArrayList<>(member.names());
+        if (!texts.contains(member.address())) {
+            texts.add(member.address());
+        }
+        MemberNames names = MemberNames.of(member.name(), texts);
+        return new MemberNames(names.name(), names.names(), alternatives(member.publicNames()));
+    }
+
+    private static List<AlternativeName> alternatives(List<String> texts) {
+        return texts.stream().map(AlternativeName::of).toList();
+    }
+
+    private Map<CertificateProfile, CertificateTemplate> templates() {
+        Map<CertificateProfile, CertificateTemplate> templates = new EnumMap<>(CertificateProfile.class);
+        for (CertificateProfile profile : CertificateProfile.values()) {
+            templates.put(profile, spec.certificates().role(profile).template());
+        }
+        return templates;
+    }
+
+    /**
+     * The certificates and keys for the host of {@code member}: its own and the shared ones. The authority's certificate is not
+     * included.
+     */
+    public List<CertificateFile> filesFor(NodeSpec member) {
+        List<CertificateFile> files = new ArrayList<>();
+        for (CertificateRequest request : plan().requests()) {
+            if (belongsTo(request, member) && isUsed(request.profile())) {
+                Pair pair = target(request, member);
+                files.add(new CertificateFile(request.files().certificate(), pair.certificate(), false));
+                files.add(new CertificateFile(request.files().key(), pair.key(), true));
+            }
+        }
+        return files;
+    }
+
+    private boolean isUsed(CertificateProfile profile) {
+        return switch (profile) {
+            case SERVER, CLIENT -> spec.tls().clients().needsCertificate();
+            case PEER -> spec.tls().peers().needsCertificate();
+            case COMBINED -> spec.tls().needsCertificates();
+        };
+    }
+
+    /** The certificates that {@code member} is configured with, that for its peers last. */
+    public List<Pair> served(NodeSpec member) {
+        List<Pair> pairs = new ArrayList<>();
+        if (spec.tls().clients().needsCertificate()) {
+            pairs.add(server(member));
+        }
+        if (spec.tls().peers().needsCertificate()) {
+            pairs.add(peer(member));
+        }
+        return pairs.stream().distinct().toList();
+    }
+
+    /** The certificate of the CA that members are configured with, if they verify anybody. */
+    public Optional<Path> trusted() {
+        return Optional.of(authority()).filter(_ -> spec.tls().needsAuthority());
+    }
+
+    /** A certificate on the host of {@code member} for use as a client; empty if clients need none. A peer certificate always allows that use. */
+    public Optional<Pair> forLogin(NodeSpec member) {
+        return spec.tls().clients() == TlsMode.MUTUAL
+                ? Optional.of(served(member).getLast())
+                : Optional.empty();
+    }
+
+    /** The flags with which etcdctl on the host of {@code member} connects to it. Without mutual TLS the host may have no CA, so it trusts the member's certificate itself. */
+    public List<String> etcdctlFlags(NodeSpec member) {
+        String endpoint = "--endpoints=" + new MemberUrls(spec).advertiseClients(member);
+        return switch (spec.tls().clients()) {
+            case NONE -> List.of(endpoint);
+            case AUTO -> List.of(endpoint, "--insecure-skip-tls-verify");
+            case SERVER_ONLY -> List.of(endpoint, "--cacert=" + server(member).certificate());
+            case MUTUAL -> {
+                Pair own = forLogin(member).orElseThrow();
+                yield List.of(endpoint, "--cacert=" + authority(), "--cert=" + own.certificate(), "--key=" + own.key());
+            }
+        };
+    }
+
+    private boolean belongsTo(CertificateRequest request, NodeSpec member) {
+        if (request.profile() == CertificateProfile.CLIENT) {
+            return spec.profile()
+                    .filter(profile -> profile.client().equals(request.name()))
+                    .isPresent();
+        }
+        return request.special().member().map(member.name()::equals).orElse(true);
+    }
+
+    /** The path of the authority's certificate on a host. */
+    public Path authority() {
+        return onHost(spec.certificates().authority().nodeFile());
+    }
+
+    /** The certificate and key that {@code member} uses for clients. */
+    public Pair server(NodeSpec member) {
+        return pair(member, SERVER);
+    }
+
+    /** The certificate and key that {@code member} uses for its peers. */
+    public Pair peer(NodeSpec member) {
+        return pair(member, PEER);
+    }
+
+    /** The certificate of the client called {@code name} on the host of {@code member}. */
+    public Pair client(NodeSpec member, String name) {
+        return plan().requests().stream()
+                .filter(request -> request.profile() == CertificateProfile.CLIENT)
+                .filter(request -> request.name().equals(name))
+                .map(request -> target(request, member))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no client certificate " + name));
+    }
+
+    private Pair pair(NodeSpec member, Set<CertificateProfile> profiles) {
+        return plan().requests().stream()
+                .filter(request -> profiles.contains(request.profile()) && belongsTo(request, member))
+                .map(request -> target(request, member))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no certificate for " + member.name()));
+    }
+
+    private Pair target(CertificateRequest request, NodeSpec member) {
+        Role role = spec.certificates().role(request.profile());
+        return new Pair(
+                onHost(fill(role.nodeCertificate(), request, member)), onHost(fill(role.nodeKey(), request, member)));
+    }
+
+    private static String fill(String text, CertificateRequest request, NodeSpec member) {
+        return text.replace("{name}", request.name())
+                .replace("{member}", member.name())
+                .replace("{role}", request.profile().word());
+    }
+
+    private Path onHost(String file) {
+        return spec.certificates().directory().resolve(file);
+    }
+
+    /** {@code settings} with the certificates of {@code member}. */
+    NodeSettings applyTo(NodeSettings settings, NodeSpec member) {
+        NodeSettings forClients =
+                PortSettings.CLIENTS.applyTo(settings, spec.tls().clients(), server(member), authority());
+        return PortSettings.PEERS.applyTo(forClients, spec.tls().peers(), peer(member), authority());
+    }
+}

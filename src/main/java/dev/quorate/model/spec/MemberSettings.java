@@ -1,0 +1,63 @@
+package dev.quorate.model.spec;
+
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ConfigurationSpec.TlsSpec;
+import java.util.Map;
+import java.util.Optional;
+
+/** The etcd options of each member. */
+public record MemberSettings(ClusterSpec spec) {
+
+    /** Whether a member starts a new cluster or joins an existing one. */
+    public enum State {
+        NEW,
+        EXISTING;
+
+        String word() {
+            return this == NEW ? "new" : "existing";
+        }
+    }
+
+    /** The options of {@code member}, which are the same in every form. */
+    public NodeSettings of(NodeSpec member, State state) {
+        NodeSettings settings = urls(member)
+                .with(Setting.NAME, member.name())
+                .with(Setting.DATA_DIR, spec.configuration().dataDirectoryOf(member))
+                .with(Setting.INITIAL_CLUSTER_STATE, state.word())
+                .with(Setting.INITIAL_CLUSTER_TOKEN, spec.token());
+        NodeSettings secured = new ClusterCertificates(spec).applyTo(settings, member);
+        return withOptions(withTls(secured));
+    }
+
+    private NodeSettings urls(NodeSpec member) {
+        MemberUrls urls = new MemberUrls(spec);
+        NodeSettings settings = NodeSettings.NONE
+                .with(Setting.LISTEN_CLIENT_URLS, urls.listenClients(member))
+                .with(Setting.ADVERTISE_CLIENT_URLS, urls.advertiseClients(member))
+                .with(Setting.LISTEN_PEER_URLS, urls.listenPeers(member))
+                .with(Setting.INITIAL_ADVERTISE_PEER_URLS, urls.advertisePeers(member))
+                .with(Setting.INITIAL_CLUSTER, urls.initialCluster());
+        return with(settings, Setting.LISTEN_METRICS_URLS, urls.listenMetrics(member));
+    }
+
+    private NodeSettings withTls(NodeSettings settings) {
+        TlsSpec tls = spec.configuration().tls();
+        NodeSettings ranged =
+                with(with(settings, Setting.TLS_MIN_VERSION, tls.min()), Setting.TLS_MAX_VERSION, tls.max());
+        Optional<String> ciphers = Optional.of(String.join(",", tls.ciphers())).filter(list -> !list.isEmpty());
+        return with(ranged, Setting.CIPHER_SUITES, ciphers);
+    }
+
+    private NodeSettings withOptions(NodeSettings settings) {
+        NodeSettings all = settings;
+        for (Map.Entry<Setting, String> option : spec.configuration().options().entrySet()) {
+            all = all.with(option.getKey(), option.getValue());
+        }
+        return all;
+    }
+
+    private static NodeSettings with(NodeSettings settings, Setting setting, Optional<String> value) {
+        return value.map(text -> settings.with(setting, text)).orElse(settings);
+    }
+}

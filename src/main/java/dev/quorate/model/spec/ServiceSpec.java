@@ -1,0 +1,127 @@
+package dev.quorate.model.spec;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The service that runs a member on its host. The unit has {@code Type=notify}: systemd considers it started only once the
+ * member has joined the cluster, so the members must be started at the same time.
+ *
+ * @param manager what starts members and keeps them running; most other settings apply only to systemd
+ * @param name the name of the unit, without {@code .service}
+ * @param file the unit file on the host; for processes, the start script
+ * @param documentation URIs for {@code Documentation=}
+ * @param after units for {@code After=}
+ * @param openFiles {@code LimitNOFILE=}; systemd's default if empty
+ */
+public record ServiceSpec(
+        Manager manager,
+        String name,
+        Path file,
+        String description,
+        List<String> documentation,
+        Account account,
+        Restart restart,
+        List<String> after,
+        OptionalInt openFiles) {
+
+    /** What starts members and keeps track of their processes. */
+    public enum Manager {
+        /** systemd on each host, as root. */
+        SYSTEMD,
+        /**
+         * The console itself: members are processes on this machine and belong to the user who runs the console. Each member
+         * has its own directory, which stands for the root of its host.
+         */
+        PROCESS
+    }
+
+    /**
+     * The account that runs etcd and owns its files; created as a system account if it is missing.
+     *
+     * @param home the home directory; if it is empty, none is created
+     */
+    public record Account(String user, String group, Optional<Path> home, Path shell) {
+        public static final Account DEFAULT =
+                new Account("etcd", "etcd", Optional.empty(), Path.of("/usr/sbin/nologin"));
+
+        public Ownership ownership() {
+            return new Ownership(user, group);
+        }
+    }
+
+    /**
+     * @param policy {@code Restart=}
+     * @param delay {@code RestartSec=}
+     * @param limitInterval {@code StartLimitIntervalSec=}, zero for no limit; systemd's default if empty
+     */
+    public record Restart(String policy, Duration delay, Optional<Duration> limitInterval) {
+        public static final Restart DEFAULT = new Restart("on-failure", Duration.ofSeconds(5), Optional.empty());
+    }
+
+    private static final Path START_SCRIPT = Path.of("/start");
+
+    public static final ServiceSpec DEFAULT = new ServiceSpec(
+            Manager.SYSTEMD,
+            "etcd",
+            Path.of("/etc/systemd/system/etcd.service"),
+            "etcd",
+            List.of("https://etcd.io/docs"),
+            Account.DEFAULT,
+            Restart.DEFAULT,
+            List.of("network-online.target"),
+            OptionalInt.of(65536));
+
+    /** Members as processes on this machine, each started by a script. */
+    public static final ServiceSpec PROCESSES = new ServiceSpec(
+            Manager.PROCESS,
+            DEFAULT.name,
+            START_SCRIPT,
+            DEFAULT.description,
+            List.of(),
+            Account.DEFAULT,
+            Restart.DEFAULT,
+            List.of(),
+            OptionalInt.empty());
+
+    public ServiceSpec {
+        documentation = List.copyOf(documentation);
+        after = List.copyOf(after);
+    }
+
+    /** Whether members run on hosts under systemd, rather than as processes on this machine. */
+    public boolean onHosts() {
+        return manager == Manager.SYSTEMD;
+    }
+
+    /** The folder for drop-ins with which an administrator extends the unit (systemd.unit(5)). */
+    public Path additions() {
+        return Path.of("/etc/systemd/system", unit() + ".d");
+    }
+
+    /** The files that define how a member is started. If one of them changes, the member needs a restart. */
+    public List<Path> startedFrom() {
+        return onHosts() ? List.of(file, additions()) : List.of(file);
+    }
+
+    /** The name of the unit, such as {@code etcd.service}; without the suffix if systemd does not run the members. */
+    public String unit() {
+        return onHosts() ? name + ".service" : name;
+    }
+
+    ServiceSpec below(Path root) {
+        return new ServiceSpec(
+                manager,
+                name,
+                HostPaths.below(root, file),
+                description,
+                documentation,
+                account,
+                restart,
+                after,
+                openFiles);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.quorate.model.spec.file;
+
+import dev.quorate.base.environment.SmallFile;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.spec.ClusterSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/** The file that describes the desired state of a cluster. */
+public final class ClusterFile {
+
+    /** Its name in the directory of its cluster. */
+    public static final String NAME = "cluster.yaml";
+
+    private static final long LONGEST = 4L << 20;
+
+    private ClusterFile() {}
+
+    /**
+     * Reads {@code file} and reports all its faults in the result.
+     *
+     * @throws OperatorException if the file does not exist or cannot be read at all
+     */
+    public static ClusterDocument read(Path file) {
+        try {
+            if (Files.size(file) > LONGEST) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT, file + " is too long for a cluster file", "name another with --file");
+            }
+            return ClusterDocument.parse(file, FileText.of(SmallFile.read(file)));
+        } catch (NoSuchFileException e) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT, "there is no cluster file " + file, "write one with cluster init");
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot read " + file + ": " + e.getMessage());
+        }
+    }
+
+    /**
+     * The settings in {@code file}.
+     *
+     * @throws OperatorException with all its faults, if it has any
+     */
+    public static ClusterSpec load(Path file) {
+        return read(file).spec();
+    }
+
+    /**
+     * Writes {@code text} to {@code file} atomically. Only the owner can read the file.
+     *
+     * @param replace whether an existing file may be replaced; a copy of it is kept with the suffix {@code .before}
+     */
+    public static void write(Path file, String text, boolean replace) {
+        if (!replace && Files.exists(file)) {
+            throw exists(file);
+        }
+        try {
+            WholeFile.write(file, text);
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot write " + file + ": " + e.getMessage());
+        }
+    }
+
+    private static OperatorException exists(Path file) {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT, file + " is there already", "move it away, or give --force to replace it");
+    }
+}

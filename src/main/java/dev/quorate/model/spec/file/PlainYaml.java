@@ -1,0 +1,127 @@
+package dev.quorate.model.spec.file;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.finding.Finding;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/**
+ * Reads YAML of other tools as maps, lists and strings. A value with a custom tag, such as {@code !vault}, is read as an empty
+ * string, because its meaning is not known here.
+ */
+public final class PlainYaml {
+
+    private static final int DEEPEST = 64;
+
+    /** More than any file written by people has. Without a limit, aliases that refer to each other could fill the memory. */
+    private static final int MOST_VALUES = 1_000_000;
+
+    private final String source;
+    private int values;
+
+    private PlainYaml(String source) {
+        this.source = source;
+    }
+
+    /**
+     * Reads {@code text} as a mapping.
+     *
+     * @param source what the text is called in messages
+     * @throws OperatorException if it is not YAML or not a mapping
+     */
+    public static Map<String, Object> mapping(String source, String text) {
+        return root(source, text)
+                .filter(MappingNode.class::isInstance)
+                .map(MappingNode.class::cast)
+                .map(mapping -> new PlainYaml(source).mapping(mapping, 0))
+                .orElseThrow(() -> OperatorException.of(ExitCode.INVALID_INPUT, source + " has no settings"));
+    }
+
+    /**
+     * Reads {@code text} as a map, a list or a string.
+     *
+     * @throws OperatorException if it is not YAML
+     */
+    public static Object value(String source, String text) {
+        return root(source, text)
+                .map(node -> new PlainYaml(source).value(node, 0))
+                .orElse("");
+    }
+
+    private static Optional<Node> root(String source, String text) {
+        Reading reading = new Reading();
+        Optional<Node> node = YamlNodes.compose(text, reading);
+        for (Finding fault : reading.faults()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT, source + ":" + fault.location() + ": " + fault.message(), fault.remedy());
+        }
+        return node;
+    }
+
+    private Map<String, Object> mapping(MappingNode node, int depth) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        List<Node> merged = new ArrayList<>();
+        for (NodeTuple entry : node.getValue()) {
+            if (entry.getKeyNode().getTag().equals(Tag.MERGE)) {
+                merged.add(entry.getValueNode());
+            } else if (entry.getKeyNode() instanceof ScalarNode key) {
+                fields.put(key.getValue(), value(entry.getValueNode(), depth + 1));
+            }
+        }
+        merged.forEach(from -> merge(from, fields, depth + 1));
+        return fields;
+    }
+
+    /** Adds the fields of the mappings that {@code <<} refers to, without replacing those that are already set. */
+    private void merge(Node from, Map<String, Object> fields, int depth) {
+        switch (from) {
+            case MappingNode mapping
+            when depth <= DEEPEST -> mapping(mapping, depth).forEach(fields::putIfAbsent);
+            case SequenceNode several
+            when depth <= DEEPEST -> several.getValue().forEach(each -> merge(each, fields, depth + 1));
+            default -> {
+                // not a mapping, or nested too deeply
+            }
+        }
+    }
+
+    private Object value(Node node, int depth) {
+        if (++values > MOST_VALUES) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    source + " has more than a million values once its aliases are filled in",
+                    "write out what they stand for");
+        }
+        if (depth > DEEPEST) {
+            return "";
+        }
+        return switch (node) {
+            case MappingNode mapping -> mapping(mapping, depth);
+            case SequenceNode sequence -> items(sequence, depth);
+            case ScalarNode scalar when isPlain(scalar) -> scalar.getValue();
+            default -> "";
+        };
+    }
+
+    private List<Object> items(SequenceNode sequence, int depth) {
+        List<Object> items = new ArrayList<>();
+        for (Node item : sequence.getValue()) {
+            items.add(value(item, depth + 1));
+        }
+        return items;
+    }
+
+    private static boolean isPlain(ScalarNode scalar) {
+        return scalar.getTag().startsWith(Tag.PREFIX) && !scalar.getTag().equals(Tag.NULL);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.quorate.model.spec.file;
+
+import dev.quorate.model.spec.SshSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Reads {@code ssh:}. Refuses values that ssh could take for an option or that could end a line of an ssh_config. */
+final class SshReader {
+
+    static final String HOST = "write an address, a DNS name or a Host of ~/.ssh/config";
+    private static final String FILE = "write the path of a file, without quotes, backslashes or a dash in front";
+    private static final String HOST_TEXT = "[A-Za-z0-9_][A-Za-z0-9_.-]*|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*(%[A-Za-z0-9]+)?";
+    private static final String USER_TEXT = "[A-Za-z0-9_][A-Za-z0-9_.@+-]*";
+    private static final Pattern HOST_NAME = Pattern.compile(HOST_TEXT);
+    private static final Pattern USER = Pattern.compile(USER_TEXT);
+    private static final Pattern STOP = Pattern.compile("(" + USER_TEXT
+            + "@)?([A-Za-z0-9_][A-Za-z0-9_.-]*|\\[[0-9A-Fa-f:.]+]|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)" + "(:[0-9]{1,5})?");
+    private static final Pattern UNSAFE_FILE = Pattern.compile("(?s)-.*|.*[\"'\\\\].*");
+
+    private SshReader() {}
+
+    static SshSpec read(Section section) {
+        SshSpec ssh = new SshSpec(
+                section.value("user", SshReader::user, "write the name of an account such as ops"),
+                Optionals.number(section.value("port", Words::port, Words.PORT)),
+                identities(section),
+                section.value("jump", SshReader::jump, "write user@host:port, or several with commas between them"),
+                section.value("sudo", Words.choice(SshSpec.Sudo.class), Words.choices(SshSpec.Sudo.class)),
+                section.value("known-hosts", SshReader::file, FILE),
+                section.value("accept-new", Words::truth, Words.TRUTH));
+        section.close();
+        return ssh;
+    }
+
+    static Optional<String> host(String word) {
+        return Optional.of(word).filter(text -> HOST_NAME.matcher(text).matches());
+    }
+
+    private static Optional<String> user(String word) {
+        return Optional.of(word).filter(text -> USER.matcher(text).matches());
+    }
+
+    private static Optional<String> jump(String word) {
+        for (String stop : word.split(",", -1)) {
+            if (!STOP.matcher(stop.strip()).matches()) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(word);
+    }
+
+    private static List<Path> identities(Section section) {
+        List<Path> files = new ArrayList<>();
+        List<String> words = section.texts("identity", List.of());
+        for (int index = 0; index < words.size(); index++) {
+            Optional<Path> file = file(words.get(index));
+            file.ifPresent(files::add);
+            if (file.isEmpty()) {
+                section.fault(
+                        "identity",
+                        index,
+                        "\"" + words.get(index) + "\" is not a value for " + section.path("identity"),
+                        FILE);
+            }
+        }
+        return files;
+    }
+
+    private static Optional<Path> file(String word) {
+        return Optional.of(word)
+                .filter(text -> !UNSAFE_FILE.matcher(text).matches())
+                .flatMap(Words::path);
+    }
+}

@@ -1,0 +1,143 @@
+package dev.quorate.model.spec.source;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.SshSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Reads members from an Ansible inventory in YAML, INI or JSON. Variables such as {@code ansible_host} are used for SSH, and
+ * those such as {@code private_ip} for cluster traffic.
+ */
+public final class AnsibleInventory {
+
+    private static final List<String> USUAL_GROUPS = List.of("etcd", "etcd_cluster", "etcd_nodes");
+    private static final List<String> ADDRESSES = List.of(
+            "etcd_address", "etcd_access_address", "private_ip", "internal_ip", "access_ip", "ip", "ansible_host");
+    private static final List<String> SECRETS =
+            List.of("ansible_password", "ansible_ssh_pass", "ansible_become_password", "ansible_become_pass");
+    private static final List<String> ARGUMENTS =
+            List.of("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args");
+
+    private final List<String> mistakes = new ArrayList<>();
+
+    private AnsibleInventory() {}
+
+    /** Whether {@code text} is an Ansible inventory rather than a plain table. */
+    static boolean looksLike(String text) {
+        return AnsibleIni.looksLike(text) || text.lines().anyMatch(line -> line.matches("\\s*(hosts|children):\\s*"));
+    }
+
+    /**
+     * The hosts of {@code group}. If it is empty, those of a group with a usual name for etcd, or else all hosts.
+     *
+     * @param source what the text is called in messages
+     * @throws OperatorException if there is no such group or the text cannot be read
+     */
+    public static Imported parse(String source, String text, Optional<String> group) {
+        AnsibleGroups groups = groups(source, text);
+        String wanted = group.orElseGet(
+                () -> USUAL_GROUPS.stream().filter(groups::has).findFirst().orElse(AnsibleGroups.ALL));
+        if (!wanted.equals(AnsibleGroups.ALL) && !groups.has(wanted)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the inventory has no group \"" + wanted + "\"",
+                    "there are: " + String.join(", ", groups.names()));
+        }
+        AnsibleInventory inventory = new AnsibleInventory();
+        inventory.mistakes.addAll(groups.mistakes());
+        if (group.isEmpty() && wanted.equals(AnsibleGroups.ALL)) {
+            inventory.unchosen(groups);
+        }
+        List<NodeSpec> members = new ArrayList<>();
+        groups.hostsOf(wanted).forEach((host, variables) -> members.add(inventory.member(host, variables)));
+        return SoundMembers.of(new Imported(members, inventory.mistakes));
+    }
+
+    private void unchosen(AnsibleGroups groups) {
+        List<String> names = groups.names().stream()
+                .filter(name -> !name.equals(AnsibleGroups.ALL) && !name.equals("ungrouped"))
+                .toList();
+        if (names.size() > 1) {
+            mistake("group etcd does not exist, so all hosts were used; --group selects one of "
+                    + String.join(", ", names));
+        }
+    }
+
+    private static AnsibleGroups groups(String source, String text) {
+        if (JsonText.looksLike(text)) {
+            return JsonText.values(text)
+                    .filter(values -> values.size() == 1)
+                    .map(values -> AnsibleList.parse(values.getFirst()))
+                    .orElseThrow(() -> OperatorException.of(
+                            ExitCode.INVALID_INPUT,
+                            source + " is not JSON",
+                            "give what ansible-inventory --list prints"));
+        }
+        return AnsibleIni.looksLike(text) ? AnsibleIni.parse(text) : AnsibleYaml.parse(source, text);
+    }
+
+    private NodeSpec member(String host, Map<String, String> variables) {
+        SECRETS.stream()
+                .filter(variables::containsKey)
+                .forEach(secret -> mistakes.add(
+                        host + ": " + secret + " was left out: the console asks for passwords and keeps none"));
+        String way = usable(host, variables, List.of("ansible_host", "ansible_ssh_host"))
+                .orElse(host);
+        String address = usable(host, variables, ADDRESSES).orElse(way);
+        String name = usable(host, variables, List.of("etcd_member_name")).orElse(host);
+        return NodeSpec.of(name, address)
+                .withHost(Optional.of(way).filter(text -> !text.equals(address)))
+                .withSsh(ssh(host, variables));
+    }
+
+    private SshSpec ssh(String host, Map<String, String> variables) {
+        SshArguments given = new SshArguments();
+        for (String name : ARGUMENTS) {
+            usable(host, variables, List.of(name)).ifPresent(given::take);
+        }
+        given.leftOut().forEach(what -> mistake(host + ": " + what + " was left out"));
+        OptionalInt port = usable(host, variables, List.of("ansible_port", "ansible_ssh_port"))
+                .filter(text -> text.matches("\\d{1,5}"))
+                .map(text -> OptionalInt.of(Integer.parseInt(text)))
+                .orElseGet(given::port);
+        List<Path> identities = usable(
+                        host, variables, List.of("ansible_ssh_private_key_file", "ansible_private_key_file"))
+                .map(file -> List.of(SshArguments.path(file)))
+                .orElseGet(given::identities);
+        return new SshSpec(
+                usable(host, variables, List.of("ansible_user", "ansible_ssh_user"))
+                        .or(given::user),
+                port,
+                identities,
+                given.jump(),
+                Optional.empty(),
+                given.knownHosts(),
+                Optional.empty());
+    }
+
+    private void mistake(String text) {
+        if (!mistakes.contains(text)) {
+            mistakes.add(text);
+        }
+    }
+
+    /** The first value that is set among {@code names}. Templates are skipped, because they cannot be expanded here. */
+    private Optional<String> usable(String host, Map<String, String> variables, List<String> names) {
+        for (String name : names) {
+            String value = variables.getOrDefault(name, "");
+            if (value.contains("{{")) {
+                mistake(host + ": " + name + " is a template, " + value + ", and was left out");
+            } else if (!value.isEmpty()) {
+                return Optional.of(value);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,166 @@
+package dev.quorate.model.spec.source;
+
+import dev.quorate.model.spec.NodeSpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Reads members from lines of {@code NAME ADDRESS [HOST]}, or of {@code ADDRESS NAME...} as in {@code /etc/hosts}. The lines of
+ * a drawn or Markdown table, commas and semicolons count as spaces. Headings, separator lines and everything after {@code #}
+ * are ignored.
+ */
+public final class HostTable {
+
+    private static final Pattern ADDRESS = Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*");
+
+    /** The key type that follows an address in {@code known_hosts}. */
+    private static final Pattern KEY_TYPE = Pattern.compile("(ssh|ecdsa|sk)-[a-z].*");
+
+    /** Words that come before an address in other files: resolv.conf, interfaces, ntp.conf, sshd_config. */
+    private static final Set<String> KEYWORDS = Set.of(
+            "nameserver",
+            "search",
+            "domain",
+            "options",
+            "server",
+            "pool",
+            "peer",
+            "address",
+            "netmask",
+            "gateway",
+            "broadcast",
+            "network",
+            "dns-nameservers",
+            "host",
+            "hostname",
+            "listenaddress",
+            "listen",
+            "bind",
+            "bind-address",
+            "ip",
+            "from",
+            "to",
+            "via",
+            "inet",
+            "inet6",
+            "subnet",
+            "range",
+            "router",
+            "source",
+            "sysname",
+            "ntp",
+            "dns",
+            "proxyjump");
+
+    private HostTable() {}
+
+    public static Imported parse(String text) {
+        List<NodeSpec> members = new ArrayList<>();
+        List<String> mistakes = new ArrayList<>();
+        List<String> lines = text.lines().toList();
+        for (int index = 0; index < lines.size(); index++) {
+            List<String> words = words(lines.get(index));
+            if (words.isEmpty() || isHeading(words)) {
+                continue;
+            }
+            if (isOfThisMachine(words)) {
+                mistakes.add("line " + (index + 1) + " was left out: " + words.getFirst()
+                        + " is each host's own address, or that of many");
+                continue;
+            }
+            Optional<NodeSpec> member = beginsWithAddress(words) ? named(words) : member(words);
+            member.ifPresent(members::add);
+            if (member.isEmpty()) {
+                mistakes.add("line " + (index + 1) + " is not \"NAME ADDRESS [HOST]\": "
+                        + SoundMembers.shortened(lines.get(index).strip()));
+            }
+        }
+        return SoundMembers.of(new Imported(members, mistakes));
+    }
+
+    private static List<String> words(String line) {
+        int comment = line.indexOf('#');
+        String kept = comment < 0 ? line : line.substring(0, comment);
+        return Arrays.stream(kept.split("[\\s|,;]+"))
+                .map(word -> word.replaceAll("^([\"'])(.*)\\1$", "$2"))
+                .filter(word -> !word.isEmpty() && !word.matches("[-+=:]+"))
+                .toList();
+    }
+
+    private static boolean isHeading(List<String> words) {
+        return words.size() >= 2
+                && words.get(0).equalsIgnoreCase("name")
+                && words.stream().skip(1).noneMatch(word -> word.matches(".*\\d.*"));
+    }
+
+    private static boolean beginsWithAddress(List<String> words) {
+        return words.size() >= 2
+                && ADDRESS.matcher(words.getFirst()).matches()
+                && !ADDRESS.matcher(words.get(1)).matches();
+    }
+
+    /** Whether a line has a loopback, multicast or similar address, as some lines of every {@code /etc/hosts} do. */
+    private static boolean isOfThisMachine(List<String> words) {
+        String first = words.getFirst();
+        return beginsWithAddress(words)
+                && first.matches("127\\..*|::1|(?i)f[ef]0[0-9a-f]::.*|255\\.255\\..*|0\\.0\\.0\\.0|::");
+    }
+
+    /** The first name without a dot is the member's name. Names with a dot are its DNS names. */
+    private static Optional<NodeSpec> named(List<String> words) {
+        List<String> names = words.subList(1, words.size());
+        boolean key = KEY_TYPE.matcher(names.getFirst()).matches();
+        if (key || !names.stream().allMatch(SoundMembers::isName) || !SoundMembers.isAddress(words.getFirst())) {
+            return Optional.empty();
+        }
+        String name =
+                names.stream().filter(each -> each.indexOf('.') < 0).findFirst().orElse(names.getFirst());
+        List<String> full = names.stream().filter(each -> each.indexOf('.') > 0).toList();
+        return Optional.of(NodeSpec.of(name, words.getFirst()).withNames(full));
+    }
+
+    private static Optional<NodeSpec> member(List<String> words) {
+        if (words.size() < 2 || words.size() > 3) {
+            return Optional.empty();
+        }
+        boolean sound = SoundMembers.isName(words.get(0))
+                && !KEYWORDS.contains(words.get(0).toLowerCase(Locale.ROOT))
+                && isFullAddress(words.get(1))
+                && (words.size() == 2 || SoundMembers.isHost(words.get(2)));
+        Optional<String> host = words.size() == 3 ? Optional.of(words.get(2)) : Optional.empty();
+        return sound ? Optional.of(NodeSpec.of(words.get(0), words.get(1)).withHost(host)) : Optional.empty();
+    }
+
+    /** Whether {@code text} is an address with a dot or a colon. A word without either is more likely prose. */
+    private static boolean isFullAddress(String text) {
+        return SoundMembers.isAddress(text) && text.matches(".*[.:].*");
+    }
+
+    /**
+     * Parses a member written as {@code name=address} or {@code name=address@host}.
+     *
+     * @return empty if {@code text} is neither
+     */
+    public static Optional<NodeSpec> member(String text) {
+        int equals = text.indexOf('=');
+        if (equals <= 0 || equals == text.length() - 1) {
+            return Optional.empty();
+        }
+        String rest = text.substring(equals + 1);
+        int at = rest.indexOf('@');
+        String address = at < 0 ? rest : rest.substring(0, at);
+        Optional<String> host = at < 0 ? Optional.empty() : Optional.of(rest.substring(at + 1));
+        boolean sound = SoundMembers.isName(text.substring(0, equals))
+                && SoundMembers.isAddress(address)
+                && address.matches(".*[.:\\d].*")
+                && host.filter(each -> !SoundMembers.isHost(each)).isEmpty();
+        return sound
+                ? Optional.of(NodeSpec.of(text.substring(0, equals), address).withHost(host))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.quorate.model.spec.source;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.spec.file.MemberAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Recognizes the format of another tool's data and reads the members from it. */
+public final class ImportFormats {
+
+    private static final int MOST_ODD = 2;
+    private static final String HINT = "give what hcloud server list -o json or ansible-inventory --list prints";
+
+    private ImportFormats() {}
+
+    /** The formats that can be imported. */
+    public enum Kind {
+        HCLOUD,
+        ANSIBLE,
+        TABLE
+    }
+
+    /** The beginning of a block in an ssh_config. A table of hosts has no such lines. */
+    private static final Pattern SSH_CONFIG = Pattern.compile("(?im)^\\s*(Host|Match)\\s+\\S.*$");
+
+    private static final Pattern SSH_SETTING =
+            Pattern.compile("(?im)^\\s*(HostName|User|Port|IdentityFile|ProxyJump|ProxyCommand|Include)[\\s=]+\\S.*$");
+
+    /**
+     * The members that {@code text} describes.
+     *
+     * @param source what the text is called in messages
+     * @param kind the format; guessed if empty
+     * @param group the group to read from an Ansible inventory
+     * @throws OperatorException if the format is not recognized or the text cannot be read
+     */
+    public static Imported read(String source, String text, Optional<Kind> kind, Optional<String> group) {
+        return switch (kind.orElseGet(() -> guess(source, text))) {
+            case HCLOUD -> HcloudServers.parse(text);
+            case ANSIBLE -> AnsibleInventory.parse(source, text, group);
+            case TABLE -> kind.isPresent() ? HostTable.parse(text) : plausible(HostTable.parse(text));
+        };
+    }
+
+    /**
+     * Drops the members if the text is probably prose: most lines are not rows, or some are not and no row has an IP address.
+     */
+    private static Imported plausible(Imported table) {
+        int rows = table.members().size();
+        boolean numbers = table.members().stream().anyMatch(member -> !new MemberAddress(member.address()).isName());
+        boolean prose = table.mistakes().size() > MOST_ODD * rows
+                || !numbers && !table.mistakes().isEmpty();
+        return prose ? new Imported(List.of(), table.mistakes()) : table;
+    }
+
+    private static Kind guess(String source, String text) {
+        if (JsonText.looksLike(text)) {
+            return json(source, text);
+        }
+        if (HcloudServers.isForPeople(text) || HcloudServers.isYaml(text)) {
+            return Kind.HCLOUD;
+        }
+        if (SSH_CONFIG.matcher(text).find() && SSH_SETTING.matcher(text).find()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    source + " is an ssh_config, which does not say which hosts are members",
+                    "list them, \"NAME ADDRESS [HOST]\" on each line; HOST may be a Host of ~/.ssh/config");
+        }
+        return AnsibleInventory.looksLike(text) ? Kind.ANSIBLE : Kind.TABLE;
+    }
+
+    private static Kind json(String source, String text) {
+        List<JsonNode> values = JsonText.values(text)
+                .orElseThrow(() ->
+                        OperatorException.of(ExitCode.INVALID_INPUT, source + " begins like JSON and is not", HINT));
+        if (!values.isEmpty() && values.stream().allMatch(HcloudServers::isOne)) {
+            return Kind.HCLOUD;
+        }
+        if (values.size() == 1 && AnsibleList.isOne(values.getFirst())) {
+            return Kind.ANSIBLE;
+        }
+        throw OperatorException.of(
+                ExitCode.INVALID_INPUT, source + " is JSON, but has neither servers nor an inventory", HINT);
+    }
+}

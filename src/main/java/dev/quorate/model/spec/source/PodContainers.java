@@ -1,0 +1,78 @@
+package dev.quorate.model.spec.source;
+
+import dev.quorate.model.nodeconfig.ConfigurationReader;
+import dev.quorate.model.nodeconfig.FoundSettings;
+import dev.quorate.model.nodeconfig.Keeper;
+import dev.quorate.model.spec.source.ContainedMembers.Contained;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the containers of a Kubernetes manifest that run etcd, usually in the static pod of kubeadm. */
+final class PodContainers {
+
+    private static final int DEEPEST = 12;
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\(([A-Za-z_][A-Za-z0-9_.-]*)\\)");
+
+    private final ConfigurationReader reader;
+    private final List<Contained> found = new ArrayList<>();
+
+    PodContainers(ConfigurationReader reader) {
+        this.reader = reader;
+    }
+
+    List<Contained> read(Map<String, Object> manifest) {
+        search(manifest, 0);
+        return found;
+    }
+
+    /** The pod can be the manifest itself, an item of a list, or the template of a workload such as a StatefulSet. */
+    private void search(Object value, int depth) {
+        if (depth > DEEPEST) {
+            return;
+        }
+        Map<String, Object> fields = PlainValues.mapping(value);
+        PlainValues.list(PlainValues.field(fields, "containers"))
+                .forEach(container -> container(PlainValues.mapping(container)));
+        for (String name : List.of("spec", "template", "jobTemplate")) {
+            if (fields.containsKey(name)) {
+                search(PlainValues.field(fields, name), depth + 1);
+            }
+        }
+        PlainValues.list(PlainValues.field(fields, "items")).forEach(item -> search(item, depth + 1));
+    }
+
+    private void container(Map<String, Object> container) {
+        Map<String, String> variables = variables(PlainValues.field(container, "env"));
+        List<String> words = new ArrayList<>(PlainValues.texts(PlainValues.field(container, "command")));
+        words.addAll(PlainValues.texts(PlainValues.field(container, "args")));
+        List<String> filled =
+                words.stream().map(word -> filled(word, variables)).toList();
+        List<String> command = Images.command(PlainValues.text(container, "image"), filled);
+        if (Images.startsEtcd(command)) {
+            FoundSettings settings = reader.started(command, variables, Keeper.KUBELET);
+            found.add(Contained.of(PlainValues.text(container, "name"), settings, Keeper.KUBELET));
+        }
+    }
+
+    private static Map<String, String> variables(Object list) {
+        Map<String, String> variables = new LinkedHashMap<>();
+        for (Object each : PlainValues.list(list)) {
+            Map<String, Object> variable = PlainValues.mapping(each);
+            if (variable.containsKey("value")) {
+                variables.put(PlainValues.text(variable, "name"), PlainValues.text(variable, "value"));
+            }
+        }
+        return variables;
+    }
+
+    /** Expands {@code $(NAME)}. Variables whose values only the Kubernetes cluster knows are kept as written. */
+    private static String filled(String word, Map<String, String> variables) {
+        return REFERENCE
+                .matcher(word)
+                .replaceAll(name -> Matcher.quoteReplacement(variables.getOrDefault(name.group(1), name.group())));
+    }
+}

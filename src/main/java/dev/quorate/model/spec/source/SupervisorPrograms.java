@@ -1,0 +1,86 @@
+package dev.quorate.model.spec.source;
+
+import dev.quorate.model.nodeconfig.ConfigurationReader;
+import dev.quorate.model.nodeconfig.Keeper;
+import dev.quorate.model.spec.source.ContainedMembers.Contained;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the programs in a supervisord configuration that run etcd. */
+final class SupervisorPrograms {
+
+    private static final Pattern HEADING = Pattern.compile("(?m)^\\[program:([^\\]]+)]\\s*$");
+    private static final Pattern SETTING = Pattern.compile("([a-z_]+)\\s*[=:]\\s*(.*)");
+    private static final Pattern VARIABLE =
+            Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)\\s*=\\s*(\"[^\"]*\"|'[^']*'|[^,]*)\\s*,?\\s*");
+
+    private final ConfigurationReader reader;
+
+    SupervisorPrograms(ConfigurationReader reader) {
+        this.reader = reader;
+    }
+
+    static boolean isOne(String text) {
+        return HEADING.matcher(text).find();
+    }
+
+    List<Contained> read(String text) {
+        List<Contained> found = new ArrayList<>();
+        Matcher heading = HEADING.matcher(text);
+        List<int[]> places = new ArrayList<>();
+        List<String> names = new ArrayList<>();
+        while (heading.find()) {
+            places.add(new int[] {heading.start(), heading.end()});
+            names.add(heading.group(1).strip());
+        }
+        for (int index = 0; index < places.size(); index++) {
+            int end = index + 1 < places.size() ? places.get(index + 1)[0] : text.length();
+            program(names.get(index), text.substring(places.get(index)[1], end), found);
+        }
+        return found;
+    }
+
+    private void program(String name, String body, List<Contained> found) {
+        Map<String, String> settings = settings(body);
+        List<String> words = ConfigurationReader.words(filled(settings.getOrDefault("command", ""), name));
+        if (!Images.startsEtcd(words)) {
+            return;
+        }
+        Map<String, String> variables = new LinkedHashMap<>();
+        VARIABLE.matcher(filled(settings.getOrDefault("environment", ""), name))
+                .results()
+                .forEach(each -> variables.put(each.group(1), each.group(2).replaceAll("^[\"']|[\"']$", "")));
+        found.add(Contained.of(name, reader.started(words, variables, Keeper.SUPERVISORD), Keeper.SUPERVISORD));
+    }
+
+    /** The settings up to the next section. An indented line continues the previous one. */
+    private static Map<String, String> settings(String body) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        String last = "";
+        for (String line : body.lines().toList()) {
+            if (line.startsWith("[")) {
+                break;
+            }
+            String kept = line.replaceFirst("\\s;.*$", "");
+            Matcher setting = SETTING.matcher(kept);
+            if (line.startsWith(";") || line.startsWith("#")) {
+                continue;
+            }
+            if (setting.matches()) {
+                last = setting.group(1);
+                settings.put(last, setting.group(2).strip());
+            } else if (!last.isEmpty() && !kept.isBlank() && Character.isWhitespace(line.charAt(0))) {
+                settings.merge(last, " " + kept.strip(), String::concat);
+            }
+        }
+        return settings;
+    }
+
+    private static String filled(String text, String program) {
+        return text.replace("%(program_name)s", program).replace("%%", "%");
+    }
+}

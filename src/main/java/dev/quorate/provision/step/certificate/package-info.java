@@ -1,5 +1,0 @@
-/** Steps that issue a cluster's certificates and copy them to its hosts. */
-@NullMarked
-package dev.quorate.provision.step.certificate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Steps that check or change a host: packages, binaries, users, directories, files, firewall. Each step does one thing, which
- * its title names.
- */
-@NullMarked
-package dev.quorate.provision.step.host;
-
-import org.jspecify.annotations.NullMarked;

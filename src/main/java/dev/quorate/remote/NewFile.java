@@ -1,6 +1,0 @@
-package dev.quorate.remote;
-
-import java.nio.file.Path;
-
-/** A small file to write. */
-public record NewFile(Path path, byte[] content, FileAccess access) {}

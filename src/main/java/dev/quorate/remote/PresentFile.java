@@ -1,4 +1,0 @@
-package dev.quorate.remote;
-
-/** A small file that exists on a host, with its content. */
-public record PresentFile(FileFacts facts, byte[] content) {}

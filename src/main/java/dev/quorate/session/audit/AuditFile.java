@@ -1,0 +1,174 @@
+package dev.quorate.session.audit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** Reads an audit log line by line, beginning with its rotated files. Its methods throw {@link OperatorException} if the file cannot be read. */
+public record AuditFile(Path path) {
+
+    /** In bytes. A longer line is damaged, and the rest of it is not kept in memory. */
+    private static final int LONGEST_LINE = 16 << 20;
+
+    /** Passes the entries to {@code reader} in the order in which they ended. Returns the number of damaged lines. */
+    public long read(Consumer<AuditEntry> reader) {
+        ObjectMapper json = new ObjectMapper();
+        AtomicLong damaged = new AtomicLong();
+        lines(_ -> {}, line -> parse(json, line).ifPresentOrElse(reader, damaged::incrementAndGet));
+        return damaged.get();
+    }
+
+    /**
+     * Checks the hash chain.
+     *
+     * @param noted a hash that the log must contain
+     */
+    public ChainReport verify(Optional<String> noted) {
+        if (RotatedFiles.isOne(path)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    path + " is only a part of an audit log",
+                    "leave out the number at the end to check all parts");
+        }
+        // The head is read first, as another console may append entries during the check.
+        ChainCheck check = new ChainCheck(head(), noted);
+        lines(check::nextFile, line -> check.next(ChainedLine.parse(line)));
+        return check.report();
+    }
+
+    private ChainHead head() {
+        Path head = ChainHead.fileOf(path);
+        if (!Files.isRegularFile(head)) {
+            return ChainHead.NONE;
+        }
+        try (RandomAccessFile file = new RandomAccessFile(head.toFile(), "r")) {
+            return ChainHead.read(file);
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /** @param files receives each file before its lines, if there are several */
+    private void lines(Consumer<Path> files, Consumer<String> reader) {
+        try {
+            boolean done = false;
+            while (!done) {
+                done = linesUnlessRotated(files, reader);
+            }
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /** Reads nothing if the log is rotated while it is being opened. Once it is open, a rotation does not matter. */
+    private boolean linesUnlessRotated(Consumer<Path> files, Consumer<String> reader) throws IOException {
+        List<Path> rotated = new RotatedFiles(path).list();
+        Optional<InputStream> opened = open();
+        try (InputStream newest = opened.orElseGet(InputStream::nullInputStream)) {
+            if (!rotated.equals(new RotatedFiles(path).list())) {
+                return false;
+            }
+            if (opened.isEmpty() && rotated.isEmpty()) {
+                throw OperatorException.of(
+                        ExitCode.IO,
+                        "no audit log found at " + path,
+                        "a log begins with the first change; name another one with --file");
+            }
+            for (Path file : rotated) {
+                files.accept(file);
+                try (InputStream in = new FileInputStream(file.toFile())) {
+                    linesOf(in, reader);
+                }
+            }
+            if (!rotated.isEmpty()) {
+                files.accept(path);
+            }
+            linesOf(newest, reader);
+            return true;
+        }
+    }
+
+    private Optional<InputStream> open() throws IOException {
+        try {
+            return Files.isRegularFile(path) ? Optional.of(Files.newInputStream(path)) : Optional.empty();
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static void linesOf(InputStream in, Consumer<String> reader) throws IOException {
+        StringBuilder line = new StringBuilder();
+        byte[] buffer = new byte[1 << 16];
+        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            split(buffer, count, line, reader);
+        }
+        if (!line.isEmpty()) {
+            reader.accept(line.toString());
+        }
+    }
+
+    private static void split(byte[] bytes, int count, StringBuilder line, Consumer<String> reader) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new OperatorException(Failure.INTERRUPTION);
+        }
+        for (int index = 0; index < count; index++) {
+            if (bytes[index] == '\n') {
+                reader.accept(line.toString());
+                line.setLength(0);
+            } else if (line.length() < LONGEST_LINE) {
+                line.append((char) (bytes[index] & 0xff));
+            }
+        }
+    }
+
+    private static Optional<AuditEntry> parse(ObjectMapper json, String line) {
+        try {
+            JsonNode fields = json.readTree(line.getBytes(StandardCharsets.ISO_8859_1));
+            return Optional.of(new AuditEntry(
+                    OffsetDateTime.parse(fields.path("time").asText()).toInstant(),
+                    fields.path("user").asText(),
+                    fields.path("cluster").asText(),
+                    event(fields),
+                    fields.path("status").asInt(),
+                    Duration.ofMillis(fields.path("milliseconds").asLong())));
+        } catch (IOException | DateTimeException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Entries of earlier versions have no kind; they recorded only changes. */
+    private static AuditEvent event(JsonNode fields) {
+        String kind = fields.path("kind").asText(fields.has("host") ? "host" : "change");
+        return new AuditEvent(
+                AuditEvent.Kind.valueOf(kind.toUpperCase(Locale.ROOT)),
+                fields.path("plan").asText(),
+                fields.path("host").asText(),
+                fields.path("line").asText(),
+                fields.path("notes").valueStream().map(JsonNode::asText).toList());
+    }
+
+    private static OperatorException unreadable(IOException e) {
+        return new OperatorException(
+                new Failure(
+                        "cannot read the audit log: " + e.getMessage(), "check the file's owner and mode", ExitCode.IO),
+                e);
+    }
+}

@@ -1,0 +1,23 @@
+package dev.quorate.session.audit;
+
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The words of commands that read the audit log. */
+public final class AuditFlags {
+
+    public static final ValueType<String> CLUSTER =
+            ValueTypes.TEXT.named("name").completing(CompletionKind.CONTEXT);
+    public static final Flag<Optional<Path>> FILE = Flag.optional(
+            "file",
+            ValueType.of("file", Path::of).completing(CompletionKind.FILE),
+            "the audit log (default: audit.jsonl in quorate's home directory)");
+    public static final Flag<Boolean> ALL =
+            Flag.bool("all", "includes lines that only read, and each command on a host");
+
+    private AuditFlags() {}
+}

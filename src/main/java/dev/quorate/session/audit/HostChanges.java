@@ -1,0 +1,48 @@
+package dev.quorate.session.audit;
+
+import dev.quorate.adapter.remote.HostAudit;
+import dev.quorate.adapter.remote.HostChange;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.UndeclaredWords;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Records each change to a host in the audit log when it ends, whether it succeeded or not: the cluster and the host, the
+ * whole command without secrets, and how long it took. If the log cannot be opened, the change is not started.
+ *
+ * @param plan identifies the run of the plan that makes the changes; empty if there is none
+ */
+record HostChanges(Auditor auditor, String plan) implements HostAudit {
+
+    @Override
+    public Ending changing(String cluster, HostChange change) {
+        try {
+            auditor.log().prepare();
+        } catch (IOException e) {
+            throw failed("cannot write the audit log, so nothing was changed on " + change.host(), e);
+        }
+        Instant start = auditor.clock().instant();
+        String text =
+                change.withCommand(UndeclaredWords.shown(change.command())).text();
+        AuditEvent event = new AuditEvent(AuditEvent.Kind.HOST, plan, change.host(), text, List.of());
+        return status -> {
+            try {
+                auditor.record(start, cluster, event, status);
+            } catch (IOException e) {
+                throw failed("cannot write the audit log after '%s'".formatted(text), e);
+            }
+        };
+    }
+
+    private static OperatorException failed(String what, IOException e) {
+        Failure failure = new Failure(
+                what + ": " + e.getMessage(),
+                "free disk space in quorate's home directory (QUORATE_HOME, or ~/.quorate)",
+                ExitCode.IO);
+        return new OperatorException(failure, e);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.quorate.session.health;
+
+import dev.quorate.adapter.etcd.Alarm;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A summary of a cluster's health, as the prompt shows it.
+ *
+ * @param cluster name of the context, empty if none is in use
+ * @param healthy number of voting members that answered and know a leader
+ * @param total number of voting members
+ * @param quorum whether enough voting members are healthy
+ * @param leader name of the leader, if one is known
+ * @param alarms types of the active alarms, each once, sorted
+ */
+public record ClusterHealth(
+        Optional<String> cluster, int healthy, int total, boolean quorum, Optional<String> leader, List<String> alarms)
+        implements SeenHealth {
+    public ClusterHealth {
+        alarms = List.copyOf(alarms);
+    }
+
+    /** A summary of {@code result}. If no endpoint answered, it has no members. */
+    public static ClusterHealth of(Optional<String> cluster, ProbeResult result) {
+        return switch (result) {
+            case ProbeResult.Nothing nothing -> new ClusterHealth(cluster, 0, 0, false, Optional.empty(), List.of());
+            case ClusterState state ->
+                new ClusterHealth(
+                        cluster,
+                        state.votes().healthy(),
+                        state.votes().voters(),
+                        state.quorum(),
+                        state.leader().map(MemberState::name),
+                        state.alarms().stream()
+                                .map(Alarm::type)
+                                .distinct()
+                                .map(Enum::name)
+                                .toList());
+        };
+    }
+}

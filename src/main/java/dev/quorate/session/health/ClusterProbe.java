@@ -1,0 +1,259 @@
+package dev.quorate.session.health;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.etcd.MemberList;
+import dev.quorate.adapter.etcd.Observations;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.FairStopwatch;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.Reply;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Checks a cluster: gets the member list from the first endpoint that returns it, then queries all members at once. The
+ * session's endpoints are queried too, because the addresses that members advertise may not be reachable from here.
+ */
+public final class ClusterProbe {
+
+    /**
+     * By name, because people look for a member by its name. Members that have never started have none and come last.
+     */
+    private static final Comparator<Member> BY_NAME = Comparator.comparing(Member::started)
+            .reversed()
+            .thenComparing(Member::name)
+            .thenComparing(Member::id, Long::compareUnsigned);
+
+    /** How many times as long as the first answer the other members may take: they still have to be connected to. */
+    private static final int SLOWER = 2;
+
+    /**
+     * The first version that asks a quorum for the member list on request. Older members always answer from their own
+     * data.
+     */
+    private static final EtcdVersion FIRST_THAT_ASKS = new EtcdVersion(3, 5, 0);
+
+    /** With etcd's default timeout, a round takes up to 2 s, and a second one is needed if the votes are split. */
+    private static final Duration LONGEST_ELECTION = Duration.ofSeconds(5);
+
+    private final EtcdClient client;
+    private final ProbeTimeouts time;
+    private final FairStopwatch watch = FairStopwatch.start();
+
+    private ClusterProbe(EtcdClient client, ProbeTimeouts time) {
+        this.client = client;
+        this.time = time;
+    }
+
+    /** @param deadline for the whole check; members that have not answered by then are reported as unreachable */
+    public static ProbeResult look(EtcdClient client, Duration deadline) throws InterruptedException {
+        return look(client, ProbeTimeouts.of(deadline));
+    }
+
+    /** Checks a cluster, and waits longer for slow members than for dead ones. */
+    public static ProbeResult look(EtcdClient client, ProbeTimeouts time) throws InterruptedException {
+        Observations.Question<ProbeResult> probe = () -> new ClusterProbe(client, time).look();
+        Optional<Observations> seen = client.observations();
+        return seen.isPresent() ? seen.get().once(time, ProbeResult.class, probe) : probe.ask();
+    }
+
+    /** Like {@link #look}, but gives members up to five seconds to end an election, which is not a fault. */
+    public static ProbeResult afterElection(EtcdClient client, ProbeTimeouts time, Sleeper sleeper)
+            throws InterruptedException {
+        long start = System.nanoTime();
+        ProbeResult found = look(client, time);
+        while (found instanceof ClusterState state
+                && state.electing()
+                && System.nanoTime() - start < LONGEST_ELECTION.toNanos()) {
+            sleeper.sleep(LONGEST_ELECTION.dividedBy(20));
+            found = new ClusterProbe(client, time).look();
+        }
+        return found;
+    }
+
+    /**
+     * Checks a cluster for an operator who waits for the result.
+     *
+     * @throws OperatorException if no member reports the state of the cluster
+     */
+    public static ClusterState require(EtcdClient client, Timeouts timeouts) throws InterruptedException {
+        ProbeResult look = look(client, ProbeTimeouts.within(timeouts));
+        look.refusal().ifPresent(failure -> {
+            throw new OperatorException(failure);
+        });
+        return switch (look) {
+            case ClusterState state -> state;
+            case ProbeResult.Nothing _ ->
+                throw OperatorException.of(ExitCode.BAD_CONNECTION, "no endpoint answers", "run status to see why");
+        };
+    }
+
+    private ProbeResult look() throws InterruptedException {
+        List<Reply<MemberList>> lists = lists();
+        Optional<MemberList> members =
+                lists.isEmpty() ? Optional.empty() : lists.getLast().value();
+        if (members.isEmpty()) {
+            return new ProbeResult.Nothing(inOrder(lists));
+        }
+        return look(members.get());
+    }
+
+    /** The replies in the order of the session's endpoints, whichever failed first. */
+    private List<Reply<?>> inOrder(List<Reply<MemberList>> lists) {
+        List<Endpoint> endpoints = client.endpoints();
+        return lists.stream()
+                .sorted(Comparator.comparingInt(reply -> endpoints.indexOf(reply.endpoint())))
+                .<Reply<?>>map(reply -> reply)
+                .toList();
+    }
+
+    /**
+     * Asks the endpoints for the member list. The reply that succeeded is the last one. A single call gives up long
+     * before the whole time is over, so endpoints on an overloaded machine are asked again.
+     */
+    private List<Reply<MemberList>> lists() throws InterruptedException {
+        Function<Endpoint, MemberList> call =
+                endpoint -> client.at(endpoint).membership().list(false);
+        List<Reply<MemberList>> lists = EndpointQuery.untilFirst(client.endpoints(), left(time.silent()), call);
+        while (!lists.isEmpty() && lists.getLast().value().isEmpty()) {
+            List<Endpoint> hopeful = EndpointQuery.hopeful(client, lists);
+            Duration waited = spent();
+            if (hopeful.isEmpty() || left(time.whole()).isZero()) {
+                return lists;
+            }
+            lists = EndpointQuery.updated(lists, waited, EndpointQuery.untilFirst(hopeful, left(time.whole()), call));
+        }
+        return lists;
+    }
+
+    private ClusterState look(MemberList list) throws InterruptedException {
+        Duration usual = spent();
+        List<Reply<EndpointStatus>> replies = statuses(places(list.members()), usual);
+        List<MemberState> members = list.members().stream()
+                .sorted(BY_NAME)
+                .map(member -> state(member, list.header().clusterId(), replies))
+                .toList();
+        ClusterState seen = new ClusterState(list.header().clusterId(), members, Optional.empty());
+        if (seen.votes().present()) {
+            return seen;
+        }
+        return new ClusterState(seen.clusterId(), members, decides(members, usual));
+    }
+
+    private List<Reply<EndpointStatus>> statuses(List<Endpoint> places, Duration usual) throws InterruptedException {
+        Function<Endpoint, EndpointStatus> call =
+                endpoint -> client.maintenance().status(endpoint);
+        long asked = System.nanoTime();
+        List<Reply<EndpointStatus>> replies = EndpointQuery.ask(places, atLeast(usual, left(time.silent())), call);
+        Duration waited = Duration.ofNanos(System.nanoTime() - asked);
+        Duration slow = usual.multipliedBy(SLOWER).minus(waited);
+        Duration more = atLeast(slow.isNegative() ? Duration.ZERO : slow, left(time.listening()));
+        if (more.isZero()) {
+            return replies;
+        }
+        return EndpointQuery.updated(
+                replies, waited, EndpointQuery.ask(EndpointQuery.hopeful(client, replies), more, call));
+    }
+
+    /** The session's endpoints and the members' own, each address once. */
+    private List<Endpoint> places(List<Member> members) {
+        Map<String, Endpoint> places = new LinkedHashMap<>();
+        client.endpoints().forEach(endpoint -> places.putIfAbsent(endpoint.authority(), endpoint));
+        for (Member member : members) {
+            member.clientUrls().stream().map(Endpoint::new).forEach(url -> places.putIfAbsent(url.authority(), url));
+        }
+        return List.copyOf(places.values());
+    }
+
+    /** @param clusterId whoever answers for another cluster, as after a restore, is not the member that is meant */
+    private static MemberState state(Member member, long clusterId, List<Reply<EndpointStatus>> replies) {
+        List<Reply<EndpointStatus>> own = new ArrayList<>();
+        for (Reply<EndpointStatus> reply : replies) {
+            if (reply.value()
+                    .map(EndpointStatus::header)
+                    .filter(header -> header.memberId() == member.id() && header.clusterId() == clusterId)
+                    .isPresent()) {
+                return new MemberState(
+                        member, Optional.of(reply.endpoint()), reply.value(), Optional.empty(), reply.took());
+            }
+            if (advertises(member, reply.endpoint())) {
+                own.add(reply);
+            }
+        }
+        return own.isEmpty() ? unasked(member) : silent(member, own.getFirst());
+    }
+
+    private static boolean advertises(Member member, Endpoint endpoint) {
+        return member.clientUrls().stream()
+                .anyMatch(url -> new Endpoint(url).authority().equals(endpoint.authority()));
+    }
+
+    private static MemberState unasked(Member member) {
+        Failure failure = Failure.of(ExitCode.BAD_CONNECTION, "it has never started");
+        return new MemberState(member, Optional.empty(), Optional.empty(), Optional.of(failure), Duration.ZERO);
+    }
+
+    private static MemberState silent(Member member, Reply<EndpointStatus> reply) {
+        Failure failure = reply.failure()
+                .orElseGet(() -> Failure.of(
+                        ExitCode.BAD_CONNECTION, reply.endpoint() + " is served by another member or cluster"));
+        return new MemberState(
+                member, Optional.of(reply.endpoint()), Optional.empty(), Optional.of(failure), reply.took());
+    }
+
+    /**
+     * Whether the cluster has a quorum although too few healthy voters are seen from here: a member list that needs a
+     * quorum proves it. Before etcd 3.5 a member answers that call alone, so it proves nothing.
+     */
+    private Optional<Boolean> decides(List<MemberState> members, Duration usual) throws InterruptedException {
+        List<Endpoint> able = members.stream()
+                .filter(MemberState::healthy)
+                .filter(state -> state.status().filter(ClusterProbe::asksQuorum).isPresent())
+                .flatMap(state -> state.endpoint().stream())
+                .toList();
+        if (able.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Reply<MemberList>> replies = EndpointQuery.untilFirst(
+                able,
+                atLeast(usual, left(time.silent())),
+                endpoint -> client.at(endpoint).membership().list(true));
+        return Optional.of(replies.getLast().value().isPresent());
+    }
+
+    private static boolean asksQuorum(EndpointStatus status) {
+        return EtcdVersion.parse(status.version())
+                .filter(version -> version.atLeast(FIRST_THAT_ASKS))
+                .isPresent();
+    }
+
+    private Duration atLeast(Duration usual, Duration left) {
+        Duration longer = usual.compareTo(left) > 0 ? usual : left;
+        Duration all = left(time.whole());
+        return longer.compareTo(all) > 0 ? all : longer;
+    }
+
+    /** What is left of {@code allowed}, counted from the start of the check. */
+    private Duration left(Duration allowed) {
+        Duration left = allowed.minus(spent());
+        return left.isNegative() ? Duration.ZERO : left;
+    }
+
+    private Duration spent() {
+        return watch.elapsed();
+    }
+}

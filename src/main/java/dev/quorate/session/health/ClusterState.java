@@ -1,0 +1,120 @@
+package dev.quorate.session.health;
+
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.base.failure.Failure;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The state of a cluster, as one check found it.
+ *
+ * @param clusterId unsigned
+ * @param members sorted by name; members that have never started come last
+ * @param decides whether a read that needs a quorum succeeded; empty if none was tried
+ */
+public record ClusterState(long clusterId, List<MemberState> members, Optional<Boolean> decides)
+        implements ProbeResult {
+
+    /**
+     * How a member's status reports an alarm. It works without a quorum, while listing the alarms does not. The ID is left out
+     * if it is 0, which means that members differ, but etcd does not know which of them is wrong.
+     */
+    private static final Pattern ALARM = Pattern.compile("(?:^|memberID:(\\d{1,20})\\s+)alarm:(NOSPACE|CORRUPT)");
+
+    public ClusterState {
+        members = List.copyOf(members);
+    }
+
+    /** The votes as far as they can be seen from here. */
+    public Quorum votes() {
+        List<MemberState> voters = members.stream().filter(MemberState::votes).toList();
+        int healthy = (int) voters.stream().filter(MemberState::healthy).count();
+        return new Quorum(voters.size(), healthy);
+    }
+
+    @Override
+    public Optional<Failure> refusal() {
+        if (members.stream().anyMatch(member -> member.status().isPresent())) {
+            return Optional.empty();
+        }
+        return ProbeResult.refusalAmong(members.stream().flatMap(member -> member.failure().stream()));
+    }
+
+    /** Whether the cluster has a quorum: enough healthy voters are seen, or a read that needs a quorum succeeded. */
+    public boolean quorum() {
+        return votes().present() || decides.orElse(false);
+    }
+
+    /** Whether enough voters answer for a quorum, but too few of them know a leader. */
+    public boolean electing() {
+        long answering = members.stream()
+                .filter(member -> member.votes() && member.status().isPresent())
+                .count();
+        return !votes().present() && answering >= votes().needed();
+    }
+
+    /** The leader, as it reports itself or, if it does not answer, as other members report it. */
+    public Optional<MemberState> leader() {
+        return members.stream()
+                .filter(state -> state.role() == Role.LEADER)
+                .max(Comparator.comparingLong(ClusterState::term))
+                .or(this::leaderByHearsay);
+    }
+
+    private static long term(MemberState state) {
+        return state.status().map(EndpointStatus::raftTerm).orElse(0L);
+    }
+
+    private Optional<MemberState> leaderByHearsay() {
+        return members.stream()
+                .flatMap(state -> state.status().stream())
+                .flatMap(status ->
+                        members.stream().filter(state -> state.member().id() == status.leader()))
+                .findFirst();
+    }
+
+    /** The highest raft index of any member, which the others are compared with. */
+    public OptionalLong raftIndex() {
+        return members.stream()
+                .flatMap(state -> state.status().stream())
+                .mapToLong(EndpointStatus::raftIndex)
+                .max();
+    }
+
+    /** The alarms that any member reports, each once, sorted by type and member. */
+    public List<Alarm> alarms() {
+        return members.stream()
+                .flatMap(state -> state.status().stream())
+                .flatMap(status -> status.errors().stream())
+                .flatMap(error -> ALARM.matcher(error).results())
+                .flatMap(ClusterState::alarm)
+                .distinct()
+                .sorted(Comparator.comparing(Alarm::type).thenComparing(Alarm::memberId, Long::compareUnsigned))
+                .toList();
+    }
+
+    /** The alarm that was found; none if its number is too large for a member's ID. */
+    private static Stream<Alarm> alarm(MatchResult found) {
+        try {
+            String member = Objects.requireNonNullElse(found.group(1), "0");
+            return Stream.of(new Alarm(Long.parseUnsignedLong(member), Alarm.Type.valueOf(found.group(2))));
+        } catch (NumberFormatException e) {
+            return Stream.empty();
+        }
+    }
+
+    /** Alarms of one member. */
+    public List<Alarm> alarmsOf(MemberState state) {
+        return alarms().stream()
+                .filter(alarm -> alarm.memberId() == state.member().id())
+                .toList();
+    }
+}

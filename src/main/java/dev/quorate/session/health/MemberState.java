@@ -1,0 +1,55 @@
+package dev.quorate.session.health;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.Failure;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The state of one member, as one check found it.
+ *
+ * @param endpoint at which it was asked; empty if it has never started
+ * @param status its answer, if there was one
+ * @param failure why it did not answer
+ * @param latency of its answer
+ */
+public record MemberState(
+        Member member,
+        Optional<Endpoint> endpoint,
+        Optional<EndpointStatus> status,
+        Optional<Failure> failure,
+        Duration latency) {
+
+    /** Whether it answers and knows a leader. */
+    public boolean healthy() {
+        return status.filter(answer -> answer.leader() != 0).isPresent();
+    }
+
+    public boolean votes() {
+        return !member.learner();
+    }
+
+    public Role role() {
+        if (!member.started() && status.isEmpty()) {
+            return Role.UNSTARTED;
+        }
+        return status.map(this::role).orElse(Role.UNREACHABLE);
+    }
+
+    private Role role(EndpointStatus answer) {
+        if (answer.leader() == 0) {
+            return Role.LEADERLESS;
+        }
+        if (member.learner()) {
+            return Role.LEARNER;
+        }
+        return answer.leader() == member.id() ? Role.LEADER : Role.FOLLOWER;
+    }
+
+    /** The name, or the id of a member that has never started. */
+    public String name() {
+        return member.started() ? member.name() : member.hexId();
+    }
+}

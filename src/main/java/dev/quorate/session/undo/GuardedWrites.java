@@ -1,0 +1,134 @@
+package dev.quorate.session.undo;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.Compare;
+import dev.quorate.adapter.etcd.Compare.NumberTarget;
+import dev.quorate.adapter.etcd.Compare.Operator;
+import dev.quorate.adapter.etcd.DeleteRequest;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.KeyValue;
+import dev.quorate.adapter.etcd.Keys;
+import dev.quorate.adapter.etcd.Operation;
+import dev.quorate.adapter.etcd.OperationResponse;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.TxnRequest;
+import dev.quorate.adapter.etcd.TxnResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Writes changes in transactions of many keys. A transaction succeeds only if all its keys are still in the state
+ * {@code before}. If some are not, its response shows which, and it is repeated without them.
+ */
+final class GuardedWrites {
+
+    /** etcd allows 128 operations per transaction by default. */
+    private static final int MOST_KEYS = 100;
+
+    /** etcd allows requests of 1.5 MiB by default. A larger value is written in a transaction of its own. */
+    private static final int MOST_BYTES = 1 << 20;
+
+    private final Keys keys;
+    private final Set<Long> leases;
+    private final UndoJournal.Entry journal;
+    private final List<KeyChange> batch = new ArrayList<>();
+    private final List<Bytes> refused = new ArrayList<>();
+    private int bytes;
+    private long written;
+
+    /** @param leases that exist; a key with any other lease is written without one */
+    GuardedWrites(Keys keys, Set<Long> leases, UndoJournal.Entry journal) {
+        this.keys = keys;
+        this.leases = leases;
+        this.journal = journal;
+    }
+
+    void add(KeyChange change) {
+        int size = change.key().length()
+                + change.after().map(after -> after.value().length()).orElse(0);
+        if (batch.size() == MOST_KEYS || bytes + size > MOST_BYTES) {
+            flush();
+        }
+        batch.add(change);
+        bytes += size;
+    }
+
+    /** Writes the changes that have not been written yet. */
+    void flush() {
+        List<KeyChange> left = List.copyOf(batch);
+        batch.clear();
+        bytes = 0;
+        while (!left.isEmpty()) {
+            TxnResponse answer = keys.transact(new TxnRequest(
+                    left.stream().map(GuardedWrites::unchanged).toList(),
+                    left.stream().map(this::write).toList(),
+                    left.stream().map(GuardedWrites::look).toList()));
+            if (answer.succeeded()) {
+                written += left.size();
+                journal.add(answer.header(), KeyRange.between(left.getFirst().key(), end(left)));
+                return;
+            }
+            left = unchanged(left, answer);
+        }
+    }
+
+    private static Bytes end(List<KeyChange> changes) {
+        return KeyRange.after(changes.getLast().key());
+    }
+
+    private static Compare unchanged(KeyChange change) {
+        return new Compare.OfNumber(change.key(), Operator.EQUAL, NumberTarget.MODIFY, revisionBefore(change));
+    }
+
+    /** The revision to compare with. For etcd, a missing key has revision 0. */
+    private static long revisionBefore(KeyChange change) {
+        return change.before().map(KeyValue::modRevision).orElse(0L);
+    }
+
+    private Operation write(KeyChange change) {
+        if (change.after().isEmpty()) {
+            return new Operation.Delete(new DeleteRequest(KeyRange.single(change.key()), false));
+        }
+        KeyValue after = change.after().get();
+        long lease = leases.contains(after.lease()) ? after.lease() : 0;
+        return new Operation.Put(PutRequest.of(change.key(), after.value()).withLease(lease));
+    }
+
+    private static Operation look(KeyChange change) {
+        return new Operation.Range(
+                RangeRequest.of(KeyRange.single(change.key())).withKeysOnly(true));
+    }
+
+    /** The changes whose keys are unchanged according to {@code answer}. The other keys are added to the refused ones. */
+    private List<KeyChange> unchanged(List<KeyChange> changes, TxnResponse answer) {
+        Map<Bytes, Long> revisions = new HashMap<>();
+        for (OperationResponse response : answer.responses()) {
+            if (response instanceof OperationResponse.Range range) {
+                range.response().keyValues().forEach(found -> revisions.put(found.key(), found.modRevision()));
+            }
+        }
+        List<KeyChange> unchanged = new ArrayList<>();
+        for (KeyChange change : changes) {
+            if (revisions.getOrDefault(change.key(), 0L) == revisionBefore(change)) {
+                unchanged.add(change);
+            } else {
+                refused.add(change.key());
+            }
+        }
+        return unchanged;
+    }
+
+    /** How many keys were changed. */
+    long written() {
+        return written;
+    }
+
+    /** The keys that somebody else had changed. */
+    List<Bytes> refused() {
+        return refused;
+    }
+}

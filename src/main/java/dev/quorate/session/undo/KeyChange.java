@@ -1,0 +1,34 @@
+package dev.quorate.session.undo;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.KeyValue;
+import java.util.Optional;
+
+/** A key before and after a change; a state is empty if the key does not exist in it. */
+public record KeyChange(Optional<KeyValue> before, Optional<KeyValue> after) {
+
+    public enum Kind {
+        ADDED,
+        CHANGED,
+        DELETED
+    }
+
+    public Bytes key() {
+        return before.or(() -> after).orElseThrow().key();
+    }
+
+    public Kind kind() {
+        if (before.isEmpty()) {
+            return Kind.ADDED;
+        }
+        return after.isEmpty() ? Kind.DELETED : Kind.CHANGED;
+    }
+
+    /** Whether both states hold the same value and the same lease. */
+    boolean isNone() {
+        return before.isPresent()
+                && after.isPresent()
+                && before.get().lease() == after.get().lease()
+                && before.get().value().equals(after.get().value());
+    }
+}

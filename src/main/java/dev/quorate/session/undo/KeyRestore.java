@@ -1,0 +1,115 @@
+package dev.quorate.session.undo;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.Connections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Restores keys to another state: shows what would change, asks for confirmation, and writes the keys that nobody else has
+ * changed in the meantime. This can be undone like any other write.
+ */
+public final class KeyRestore {
+
+    /** Maximum number of keys or leases that a message names. */
+    private static final int NAMED = 5;
+
+    private final Connections connections;
+    private final UndoJournal journal;
+
+    public KeyRestore(Connections connections, UndoJournal journal) {
+        this.connections = connections;
+        this.journal = journal;
+    }
+
+    /**
+     * Makes {@code changes}. They are opened twice: once to show them, and once to write them.
+     *
+     * @param changes from the state that the keys should still have; no key may occur twice
+     * @throws OperatorException if the operator does not confirm, or some keys were changed in the meantime; the others are
+     *     written then
+     */
+    public void run(Invocation line, List<KeyChanges.Source> changes) {
+        ChangePreview preview = new ChangePreview();
+        each(changes, preview::add);
+        if (preview.isEmpty()) {
+            line.note("nothing to change: the keys are as they were");
+            return;
+        }
+        preview.show(line.hex(), line::note);
+        Set<Long> leases = leases(line, preview);
+        if (line.dryRun()) {
+            line.note(preview.told("would be"));
+            return;
+        }
+        new Confirmation(line).of(new Risk.Disruption(preview.told("will be")));
+        write(line, changes, new GuardedWrites(connections.client().keys(), leases, journal.begin()));
+    }
+
+    private static void each(List<KeyChanges.Source> changes, Consumer<KeyChange> consumer) {
+        for (KeyChanges.Source source : changes) {
+            try (KeyChanges open = source.open()) {
+                open.forEach(consumer);
+            }
+        }
+    }
+
+    /** All leases that exist. A note names the leases that keys should have but that have ended. */
+    private Set<Long> leases(Invocation line, ChangePreview preview) {
+        if (preview.leases().isEmpty()) {
+            return Set.of();
+        }
+        EtcdClient client = connections.client();
+        Set<Long> living = new HashSet<>(client.leases().list().ids());
+        String gone = preview.leases().stream()
+                .filter(lease -> !living.contains(lease))
+                .limit(NAMED)
+                .map(Long::toHexString)
+                .collect(Collectors.joining(", "));
+        if (!gone.isEmpty()) {
+            line.note("keys of leases that have ended are written without a lease: " + gone);
+        }
+        return living;
+    }
+
+    private static void write(Invocation line, List<KeyChanges.Source> changes, GuardedWrites writes) {
+        try {
+            each(changes, writes::add);
+            writes.flush();
+        } catch (OperatorException e) {
+            if (writes.written() > 0) {
+                line.note(
+                        writes.written()
+                                + " keys were changed before this failed: run the line again to continue, or kv revert --last to undo them");
+            }
+            throw e;
+        }
+        line.print(new RestoredKeysView(writes.written(), writes.refused()));
+        requireNoneRefused(writes.refused());
+    }
+
+    private static void requireNoneRefused(List<Bytes> refused) {
+        if (refused.isEmpty()) {
+            return;
+        }
+        String named = refused.stream()
+                .limit(NAMED)
+                .map(key -> Quoting.of(key.unsafeArray()))
+                .collect(Collectors.joining(", "));
+        throw OperatorException.of(
+                ExitCode.ERROR,
+                "left alone, as somebody changed them meanwhile: " + named
+                        + (refused.size() > NAMED ? " and " + (refused.size() - NAMED) + " more" : ""),
+                "kv history KEY shows what became of a key");
+    }
+}

@@ -1,5 +1,0 @@
-/** The commands {@code help}, {@code version} and {@code options}, which describe the program and its commands. */
-@NullMarked
-package dev.quorate.shell.help;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Writes the lines that are typed at the prompt into a script that can run again. */
-@NullMarked
-package dev.quorate.shell.recording;
-
-import org.jspecify.annotations.NullMarked;

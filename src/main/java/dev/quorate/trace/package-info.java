@@ -1,5 +1,0 @@
-/** Collects what a line does while {@code explain} tries it. Uses nothing else, so that every layer can report to it. */
-@NullMarked
-package dev.quorate.trace;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,85 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.PeerUrls;
+import dev.quorate.adapter.etcd.grpc.proto.AlarmRequest;
+import dev.quorate.adapter.etcd.grpc.proto.AlarmType;
+import dev.quorate.adapter.etcd.grpc.proto.MaintenanceGrpc;
+import dev.quorate.adapter.etcd.grpc.proto.StatusRequest;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import dev.quorate.testing.etcd.EtcdServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What members find wrong with themselves. */
+final class HealthChecksIT {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    @Test
+    void tellWhichOneFailedAndWhetherItIsAlone() {
+        try (EtcdCluster etcd =
+                        EtcdCluster.of(EtcdBinaries.V3_7).members(3).mutualTls().start();
+                EtcdClient client = new GrpcClients().connect(etcd.settings())) {
+            Endpoint last = etcd.endpoints().getLast();
+            raiseCorrupt(etcd.settings().withEndpoints(List.of(last)));
+            assertThat(client.unready(last, PATIENCE)).contains("data corruption: alarm activated: CORRUPT");
+
+            etcd.server(0).kill();
+            etcd.server(1).kill();
+
+            assertThat(client.unready(last, Duration.ofSeconds(1)))
+                    .contains("it reads its own data, but read nothing that needs the others within 1s");
+            etcd.server(2).freeze();
+            assertThat(client.unready(last, Duration.ofSeconds(1)))
+                    .hasValueSatisfying(why -> assertThat(why).startsWith("it read nothing within 1s"));
+            assertThat(client.unready(etcd.endpoints().getFirst(), PATIENCE)).isEmpty();
+        }
+    }
+
+    @Test
+    void doNotComplainThatALearnerLearns() {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_7)
+                        .with("--strict-reconfig-check=false")
+                        .start();
+                EtcdClient client = new GrpcClients().connect(etcd.settings())) {
+            EtcdServer learner = etcd.joining("learner");
+            client.membership().add(PeerUrls.parse(learner.peerUrl()), true);
+            learner.start();
+            Endpoint endpoint = new Endpoint("http://" + learner.authority());
+
+            Optional<String> complaint = client.unready(endpoint, PATIENCE);
+
+            assertThat(complaint.orElse("")).doesNotContain("learner");
+        }
+    }
+
+    /** At the one endpoint of {@code settings}. No command does that. */
+    private static void raiseCorrupt(EtcdSettings settings) {
+        try (Channels channels = new Channels(settings)) {
+            Calls calls = new Calls(
+                    settings.endpoints(),
+                    channels,
+                    new TokenAuthentication(Optional.empty()),
+                    settings.timeouts(),
+                    false);
+            long member = calls.call(CallFailures.STATUS, StatusRequest.getDefaultInstance())
+                    .getHeader()
+                    .getMemberId();
+            calls.call(
+                    Rpc.write(MaintenanceGrpc.getAlarmMethod()),
+                    AlarmRequest.newBuilder()
+                            .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                            .setMemberID(member)
+                            .setAlarm(AlarmType.CORRUPT)
+                            .build());
+        }
+    }
+}

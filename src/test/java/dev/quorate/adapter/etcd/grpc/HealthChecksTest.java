@@ -1,0 +1,21 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HealthChecksTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unix:///run/etcd.sock", "http://etcd_1:2379"})
+    void sayNothingWhereHttpHasNoAddressForTheMember(String endpoint) {
+        HealthChecks checks = new HealthChecks(new HttpPages(new TransportSecurity(EtcdSettings.Tls.NONE)));
+
+        assertThat(checks.complaint(new Endpoint(endpoint), Duration.ofSeconds(1)))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.quorate.adapter.x509;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.Date;
+import org.bouncycastle.asn1.x509.Time;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CertificateTimeTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "1949-12-31T23:59:59Z",
+                "1950-01-01T00:00:00Z",
+                "2026-02-03T04:05:06Z",
+                "2049-12-31T23:59:59Z",
+                "2050-01-01T00:00:00Z",
+                "9999-12-31T23:59:59Z"
+            })
+    void isEncodedAsBouncyCastleDoes(String text) throws Exception {
+        Instant instant = Instant.parse(text);
+
+        assertThat(CertificateTime.of(instant).getEncoded()).isEqualTo(new Time(Date.from(instant)).getEncoded());
+    }
+}

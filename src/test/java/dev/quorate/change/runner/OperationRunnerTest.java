@@ -1,0 +1,378 @@
+package dev.quorate.change.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.base.time.WorkingClock;
+import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts.Hosts;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.testing.Auditors;
+import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.FakeInvocation;
+import dev.quorate.testing.Lines;
+import dev.quorate.testing.PlanHashes;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class OperationRunnerTest {
+
+    private static final Path FLAG = Path.of("/etc/flag");
+
+    @TempDir
+    private Path home;
+
+    private final Map<String, FakeHost> hosts = new LinkedHashMap<>();
+    private final List<String> events = new ArrayList<>();
+    private KnownCluster cluster;
+
+    /** Writes a file on each host. */
+    private final class RaiseFlag implements ClusterOperation {
+
+        private final boolean needsAll;
+        private boolean asksOnItsWay;
+        private Runnable meanwhile = () -> {};
+
+        RaiseFlag(boolean needsAll) {
+            this.needsAll = needsAll;
+        }
+
+        /** What happens while the operator reads the plan for the first time. */
+        RaiseFlag meanwhile(Runnable happening) {
+            meanwhile = happening;
+            return this;
+        }
+
+        RaiseFlag askingBeforeTheLast() {
+            asksOnItsWay = true;
+            return this;
+        }
+
+        @Override
+        public String name() {
+            return "cluster flag";
+        }
+
+        @Override
+        public List<Stage> plan(OperationContext cluster) {
+            Stage stage = Stage.oneByOne(
+                    cluster.reached(), member -> new KeepRecord(member.host(), "raise flag", FLAG, Optional.of("up")));
+            return List.of(asksOnItsWay ? stage.askingBeforeLast("the last flag cannot be lowered") : stage);
+        }
+
+        @Override
+        public Risk risk(PlanReport preview) {
+            events.add("ask");
+            meanwhile.run();
+            meanwhile = () -> {};
+            return new Risk.Disruption("flags will fly");
+        }
+
+        @Override
+        public boolean needs(NodeSpec member, KnownCluster cluster) {
+            return needsAll;
+        }
+
+        @Override
+        public void begin(KnownCluster cluster) {
+            events.add("begin");
+        }
+
+        @Override
+        public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+            events.add("done, %d changes".formatted(report.changes()));
+        }
+    }
+
+    @BeforeEach
+    void threeHosts() {
+        ClusterDocument document = ClusterDocument.parse(home.resolve("prod.yaml"), """
+                name: prod
+                token: kX2vTq8LmZ4wRb7NcY1s
+                members:
+                  - {name: etcd1, address: 10.0.0.1}
+                  - {name: etcd2, address: 10.0.0.2}
+                  - {name: etcd3, address: 10.0.0.3}
+                """);
+        ClusterSpec spec = document.spec();
+        cluster = new KnownCluster(document, spec, new ClusterHome(home.resolve("prod")));
+        spec.members().forEach(member -> hosts.put(member.name(), new FakeHost(member.name()).answering("true", "")));
+    }
+
+    @Test
+    void doesWhatWasShownAndAgreedTo() throws Exception {
+        FakeInvocation line = line().atTerminal().typing("yes");
+
+        runner().run(line, cluster, new RaiseFlag(true));
+
+        assertThat(line.written()).contains("raise flag on etcd1, etcd2, etcd3: not written down");
+        assertThat(events).containsExactly("ask", "begin", "done, 3 changes");
+        assertThat(flags()).containsExactly("etcd1", "etcd2", "etcd3");
+    }
+
+    @Test
+    void changesNothingWithoutAYes() {
+        FakeInvocation line = line().atTerminal().typing("no");
+
+        assertThatThrownBy(() -> runner().run(line, cluster, new RaiseFlag(true)))
+                .isInstanceOf(OperatorException.class)
+                .hasMessage("nothing was changed");
+
+        assertThat(events).containsExactly("ask");
+        assertThat(flags()).isEmpty();
+    }
+
+    @Test
+    void aDryRunShowsThePlanAndChangesNothing() throws Exception {
+        FakeInvocation line = line().asDryRun();
+
+        runner().run(line, cluster, new RaiseFlag(true));
+
+        assertThat(line.written()).contains("raise flag on etcd1, etcd2, etcd3", "3 to do");
+        assertThat(events).doesNotContain("begin");
+        assertThat(flags()).isEmpty();
+    }
+
+    @Test
+    void asksAgainIfThereIsMoreToDoThanWasShown() throws Exception {
+        raiseFlagOn("etcd2");
+        FakeInvocation line = line().atTerminal().typing("yes", "yes");
+
+        runner().run(
+                        line,
+                        cluster,
+                        new RaiseFlag(true)
+                                .meanwhile(() -> hosts.get("etcd2").files().delete(FLAG)));
+
+        assertThat(events).containsExactly("ask", "ask", "begin", "done, 3 changes");
+        assertThat(line.notes()).contains("there is more to do than shown before:");
+        assertThat(line.written())
+                .contains("raise flag on etcd1, etcd3: not written down")
+                .contains("raise flag on etcd1, etcd2, etcd3: not written down");
+    }
+
+    @Test
+    void asksOnceIfThereIsLessToDoThanWasShown() throws Exception {
+        FakeInvocation line = line().atTerminal().typing("yes");
+
+        runner().run(line, cluster, new RaiseFlag(true).meanwhile(() -> raiseFlagOn("etcd2")));
+
+        assertThat(events).containsExactly("ask", "begin", "done, 2 changes");
+    }
+
+    @Test
+    void asksNothingWhereThereIsNothingToDo() throws Exception {
+        hosts.keySet().forEach(this::raiseFlagOn);
+        FakeInvocation line = line().atTerminal();
+
+        runner().run(line, cluster, new RaiseFlag(true));
+
+        assertThat(events).containsExactly("begin", "done, 0 changes");
+        assertThat(line.notes()).containsExactly("cluster flag: already up to date");
+    }
+
+    @Test
+    void theAnswerNoOnTheWayEndsThePlanThere() {
+        FakeInvocation line = line().atTerminal().typing("yes", "no");
+
+        assertThatThrownBy(() -> runner().run(line, cluster, new RaiseFlag(true).askingBeforeTheLast()))
+                .isInstanceOfSatisfying(OperatorException.class, stopped -> {
+                    assertThat(stopped.failure().what()).isEqualTo("cannot raise flag on etcd3: not confirmed");
+                    assertThat(stopped.failure().hint()).isEqualTo("run 'cluster flag' again to go on from there");
+                });
+
+        assertThat(line.written()).contains("asks before the last 'raise flag': the last flag cannot be lowered");
+        assertThat(flags()).containsExactly("etcd1", "etcd2");
+    }
+
+    @Test
+    void whatIsAskedOnTheWayIsNotedWithYesOnTheLine() throws Exception {
+        FakeInvocation line = line().assumingYes();
+
+        runner().run(line, cluster, new RaiseFlag(true).askingBeforeTheLast());
+
+        assertThat(line.notes()).contains("the last flag cannot be lowered: continuing because of --yes");
+        assertThat(flags()).hasSize(3);
+    }
+
+    @Test
+    void isNotBegunWithoutAHostThatItNeeds() {
+        hosts.get("etcd2").answering("true", 1, "", "");
+        FakeInvocation asked = line().atTerminal().typing("yes");
+        FakeInvocation unasked = line().assumingYes();
+
+        for (FakeInvocation line : List.of(asked, unasked)) {
+            assertThatThrownBy(() -> runner().run(line, cluster, new RaiseFlag(true)))
+                    .isInstanceOf(OperatorException.class)
+                    .hasMessageContaining("could not look at etcd2");
+        }
+
+        assertThat(events).containsOnly("begin");
+        assertThat(flags()).isEmpty();
+    }
+
+    @Test
+    void leavesOutAHostThatItDoesNotNeedAndSaysSoAtTheEnd() {
+        hosts.get("etcd2").answering("true", 1, "", "");
+        FakeInvocation line = line().atTerminal().typing("yes");
+
+        assertThatThrownBy(() -> runner().run(line, cluster, new RaiseFlag(false)))
+                .isInstanceOf(OperatorException.class)
+                .hasMessageContaining("could not look at etcd2");
+
+        assertThat(events).containsExactly("ask", "begin", "done, 2 changes");
+        assertThat(flags()).containsExactly("etcd1", "etcd3");
+    }
+
+    @Test
+    void runsAnApprovedPlanWithoutQuestionsAndHasNothingToDoTheSecondTime() throws Exception {
+        RaiseFlag operation = new RaiseFlag(true).askingBeforeTheLast();
+        String hash = hashOf(operation);
+
+        runner().run(line("--approve", hash), cluster, operation);
+        runner().run(line("--approve", hash), cluster, operation);
+
+        assertThat(events).containsSubsequence("done, 3 changes", "done, 0 changes");
+    }
+
+    @Test
+    void refusesAPlanThatDiffersFromTheApprovedOneEvenWithYes() throws Exception {
+        raiseFlagOn("etcd2");
+        FakeInvocation line = line("--approve", hashOf(new RaiseFlag(true))).assumingYes();
+        hosts.get("etcd2").files().delete(FLAG);
+
+        assertThatThrownBy(() -> runner().run(line, cluster, new RaiseFlag(true)))
+                .hasMessageContaining("not the approved one");
+
+        assertThat(line.written()).contains("raise flag on etcd1, etcd2, etcd3", hashOf(new RaiseFlag(true)));
+        assertThat(flags()).isEmpty();
+    }
+
+    @Test
+    void theSameStepsOnOtherHostsHaveAnotherHash() throws Exception {
+        String before = hashOf(new RaiseFlag(true));
+        ClusterDocument other = ClusterDocument.parse(
+                home.resolve("prod.yaml"), cluster.document().text().replace("10.0.0.", "10.0.1."));
+        cluster = new KnownCluster(other, other.spec(), cluster.home());
+
+        assertThat(hashOf(new RaiseFlag(true))).isNotEqualTo(before);
+    }
+
+    @Test
+    void aCommandThatAsksAboutAPlanMustTakeApprove() {
+        CommandSpec command = CommandSpec.named("flag", "Raises flags").runs(_ -> {});
+        FakeInvocation line = new FakeInvocation(Lines.bind(List.of(command), List.of("flag")), OutputFormat.SIMPLE);
+
+        assertThatThrownBy(() -> runner().run(line.asDryRun(), cluster, new RaiseFlag(true)))
+                .hasMessage("flag must declare PlanHash.APPROVE");
+    }
+
+    @Test
+    void aPlanThatIsOnlyShownHasTheHashOfTheDryRun() throws Exception {
+        FakeInvocation line = line();
+
+        runner().show(line, cluster, new RaiseFlag(true), true);
+
+        assertThat(PlanHashes.in(line.written())).isEqualTo(hashOf(new RaiseFlag(true)));
+        assertThat(line.notes()).containsExactly("--approve is a flag of 'cluster flag'");
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = OutputFormat.class,
+            names = {"TABLE", "JSON", "YAML", "FIELDS"})
+    void aDryRunHasTheHashInOtherFormatsToo(OutputFormat format) throws Exception {
+        FakeInvocation line = new FakeInvocation(line(), format).asDryRun();
+
+        runner().run(line, cluster, new RaiseFlag(true));
+
+        assertThat(line.written()).contains(hashOf(new RaiseFlag(true)));
+    }
+
+    private String hashOf(ClusterOperation operation) throws Exception {
+        FakeInvocation dryRun = line().asDryRun();
+        runner().run(dryRun, cluster, operation);
+        return PlanHashes.in(dryRun.written());
+    }
+
+    private void raiseFlagOn(String host) {
+        hosts.get(host).withFile(FLAG, "up", FileAccess.PRIVATE);
+    }
+
+    private List<String> flags() {
+        return hosts.values().stream()
+                .filter(host -> host.files().stat(FLAG).isPresent())
+                .map(FakeHost::name)
+                .toList();
+    }
+
+    private static FakeInvocation line(String... flags) {
+        CommandSpec command = CommandSpec.named("cluster flag", "Raises flags")
+                .group("Cluster")
+                .effect(Effect.DISRUPTS)
+                .flags(PlanHash.APPROVE)
+                .runs(_ -> {});
+        return new FakeInvocation(
+                Lines.bind(
+                        List.of(command),
+                        Stream.concat(Stream.of("cluster", "flag"), Stream.of(flags))
+                                .toList()),
+                OutputFormat.SIMPLE);
+    }
+
+    private OperationRunner runner() {
+        Host here = new FakeHost("this machine");
+        OperationTools tools = new OperationTools(
+                here,
+                new EtcdBinaries(here, Map.of("HOME", home.toString())),
+                _ -> {
+                    throw new AssertionError("no etcd is asked");
+                },
+                new WorkingClock(Clock.systemUTC()),
+                Sleeper.real());
+        return new OperationRunner(_ -> connected(), tools, Auditors.in(home), _ -> Optional.empty());
+    }
+
+    private Hosts connected() {
+        return new Hosts() {
+            @Override
+            public Host of(NodeSpec member) {
+                return hosts.get(member.name());
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+}

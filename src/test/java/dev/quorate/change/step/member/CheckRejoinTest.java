@@ -1,0 +1,43 @@
+package dev.quorate.change.step.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.testing.FakeCluster;
+import org.junit.jupiter.api.Test;
+
+class CheckRejoinTest {
+
+    private final FakeCluster cluster = LivingMembers.three();
+
+    @Test
+    void aMemberOfAHealthyClusterMayLeave() throws Exception {
+        assertThat(check("etcd2")).isInstanceOf(StepState.Done.class);
+    }
+
+    @Test
+    void aVoterStaysWhileAnotherMemberHasNotFinishedJoining() throws Exception {
+        cluster.unstarted(4, "http://peer4:2380", true);
+
+        assertThat(check("etcd2"))
+                .isEqualTo(StepState.blocked(
+                        "4 (http://peer4:2380) is still a learner, so etcd2 could not join again",
+                        "finish the command that added it, or run: member remove 4"));
+        assertThat(check("etcd4")).isInstanceOf(StepState.Done.class);
+    }
+
+    @Test
+    void whileVotersAreDownOnlyTheyMayLeave() throws Exception {
+        cluster.member(4, "etcd4", "http://e4").member(5, "etcd5", "http://e5");
+
+        assertThat(check("etcd2"))
+                .isEqualTo(StepState.blocked(
+                        "etcd4 does not answer, and the cluster would lack the vote of etcd2 as well",
+                        "repair etcd4 first: recover prod"));
+        assertThat(check("etcd5")).isInstanceOf(StepState.Done.class);
+    }
+
+    private StepState check(String leaving) throws InterruptedException {
+        return new CheckRejoin(LivingMembers.newcomers(leaving).getFirst(), LivingMembers.living(cluster)).inspect();
+    }
+}

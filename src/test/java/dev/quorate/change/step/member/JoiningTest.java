@@ -1,0 +1,338 @@
+package dev.quorate.change.step.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.testing.FakeCluster;
+import dev.quorate.testing.FakeHost;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** How a member joins a cluster that lives, and leaves it. */
+@Timeout(20)
+class JoiningTest {
+
+    private static final Path DATA = Path.of("/var/lib/etcd");
+    private static final String PEER = "https://10.0.0.4:2380";
+
+    private final FakeHost host = new FakeHost("etcd4");
+    private final FakeCluster cluster = LivingMembers.three();
+
+    @Test
+    void countsTheVotesAndAddsALearner() throws Exception {
+        Step step = new AddMember(newcomer(3, 5), LivingMembers.living(cluster));
+
+        assertThat(step.inspect())
+                .isEqualTo(StepState.needed(
+                        "voters now: 3 of 3 healthy, 2 needed; with it 4, 3 needed, 1 may fail",
+                        List.of("member add etcd4 --peer-urls=https://10.0.0.4:2380 --learner")));
+        step.apply();
+
+        assertThat(cluster.changes()).containsExactly("add https://10.0.0.4:2380 as learner");
+        assertThat(step.inspect()).isEqualTo(StepState.done("it was added and has not started yet"));
+    }
+
+    @Test
+    void aNewcomerIsEnteredAsTheFoundersWereThoughItAdvertisesAName() throws Exception {
+        NodeSettings peers = NodeSettings.NONE
+                .with(Setting.INITIAL_ADVERTISE_PEER_URLS, "https://etcd4.example.com:2380")
+                .with(Setting.INITIAL_CLUSTER, "etcd1=https://10.0.0.1:2380,etcd4=https://10.0.0.4:2380");
+        JoiningMember newcomer = LivingMembers.newcomer(host, "etcd4", peers, new EtcdVersion(3, 5, 30));
+        Step step = new AddMember(newcomer, LivingMembers.living(cluster));
+
+        step.apply();
+
+        assertThat(cluster.changes()).containsExactly("add https://10.0.0.4:2380 as learner");
+        assertThat(step.inspect()).isEqualTo(StepState.done("it was added and has not started yet"));
+    }
+
+    @Test
+    void anEtcdWithoutLearnersIsAddedAsAVoterIfTheOthersCanSpareIt() throws Exception {
+        Step step = new AddMember(newcomer(3, 3), LivingMembers.living(cluster));
+
+        step.apply();
+
+        assertThat(cluster.changes()).containsExactly("add https://10.0.0.4:2380");
+    }
+
+    @Test
+    void refusesAVoterThatWouldCostTheQuorum() throws Exception {
+        FakeCluster twoOfThree = new FakeCluster("http://e1", "http://e2")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .member(3, "etcd3", "http://e3")
+                .answering("http://e1", 1, 1, 100)
+                .answering("http://e2", 2, 1, 100);
+
+        assertThat(new AddMember(newcomer(3, 3), LivingMembers.living(twoOfThree)).inspect())
+                .isEqualTo(StepState.blocked(
+                        "of 3 voters 2 are healthy, and 3 must be to add one",
+                        "repair the unhealthy members first (see status)"));
+    }
+
+    @Test
+    void waitsWhileEtcdFindsItTooEarlyToAdd() throws Exception {
+        cluster.refusing(Refusal.MEMBERS_NOT_CONNECTED, Refusal.NO_MEMBER);
+
+        new AddMember(newcomer(3, 5), LivingMembers.living(cluster)).apply();
+
+        assertThat(cluster.changes()).hasSize(1);
+    }
+
+    @Test
+    void aRefusalForGoodIsNotTriedAgain() {
+        cluster.refusing(Refusal.NONE);
+
+        assertThatThrownBy(new AddMember(newcomer(3, 5), LivingMembers.living(cluster))::apply)
+                .hasMessage("etcdserver: refused");
+        assertThat(cluster.changes()).isEmpty();
+    }
+
+    @Test
+    void whatWasAddedBeforeTheConsoleWasKilledIsNotAddedAgain() throws Exception {
+        cluster.unstarted(4, PEER, true);
+
+        assertThat(new AddMember(newcomer(3, 5), LivingMembers.living(cluster)).inspect())
+                .isEqualTo(StepState.done("it was added and has not started yet"));
+        assertThat(new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster)).inspect())
+                .isEqualTo(StepState.unknownUntil("start member"));
+    }
+
+    @Test
+    void waitsUntilWhoIsAskedKnowsOfThePromotion() throws Exception {
+        cluster.startedLearner(4, "etcd4", PEER).tellingPromotionsAfter(3);
+        host.withService("etcd", State.RUNNING);
+        Step step = new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster));
+
+        step.apply();
+
+        assertThat(cluster.changes()).containsOnlyOnce("promote 4");
+        assertThat(step.inspect()).isEqualTo(StepState.done("it is a voting member"));
+    }
+
+    @Test
+    void waitsUntilTheMembersThatAnswerKnowOfAChange() throws Exception {
+        Polling patience = new Polling(_ -> cluster.unstarted(4, PEER, true), Duration.ZERO, Duration.ZERO);
+
+        LivingMembers.living(cluster).with(patience).awaitKnown(cluster, members -> members.size() == 4);
+
+        assertThat(cluster.membership().list(false).members()).hasSize(4);
+    }
+
+    @Test
+    void aMemberThatEndsAtOnceIsReportedWithTheReasonFromItsLog() throws Exception {
+        String reason = "etcd.service: Failed at step EXEC spawning /usr/bin/etcd: Permission denied";
+        Step step = new StartMember(newcomer(3, 5).node());
+
+        step.apply();
+        host.withPendingRestart("etcd")
+                .withLog(
+                        "panic: of an earlier process",
+                        "Starting etcd...",
+                        reason,
+                        "etcd.service: Failed with result 'exit-code'.",
+                        "Starting etcd...");
+
+        assertThatThrownBy(step::inspect).hasMessage("etcd4 has ended: " + reason);
+    }
+
+    @Test
+    void aChangeThatRaftHasDroppedIsSentAgain() throws Exception {
+        cluster.refusing(Refusal.IN_DOUBT);
+
+        new AddMember(newcomer(3, 5), LivingMembers.living(cluster)).apply();
+
+        assertThat(cluster.changes()).hasSize(1);
+    }
+
+    @Test
+    void aPromotionWithoutAnAnswerIsSentAtMostThreeTimes() throws Exception {
+        cluster.startedLearner(4, "etcd4", PEER);
+        cluster.refusing(Refusal.IN_DOUBT, Refusal.IN_DOUBT, Refusal.IN_DOUBT, Refusal.IN_DOUBT);
+        Step step = new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster));
+
+        assertThatThrownBy(step::apply).isInstanceOf(OperatorException.class);
+        step.apply();
+
+        assertThat(cluster.changes()).containsOnlyOnce("promote 4");
+    }
+
+    @Test
+    void oneLearnerAtATime() throws Exception {
+        cluster.startedLearner(5, "etcd5", "https://10.0.0.5:2380");
+
+        assertThat(new AddMember(newcomer(3, 5), LivingMembers.living(cluster)).inspect())
+                .isEqualTo(StepState.blocked(
+                        "etcd5 is still a learner, and etcd takes one at a time",
+                        "promote or remove it: member promote or member remove etcd5"));
+    }
+
+    @Test
+    void aNameThatIsTakenIsRefused() throws Exception {
+        cluster.startedLearner(5, "etcd4", "https://10.9.9.9:2380");
+
+        assertThat(new AddMember(newcomer(3, 5), LivingMembers.living(cluster)).inspect())
+                .isEqualTo(StepState.blocked(
+                        "etcd4 is a member already, and its peers expect it at https://10.9.9.9:2380",
+                        "use another name, or remove the existing one first: member remove etcd4"));
+    }
+
+    @Test
+    void aMemberWhoseDataIsGoneIsNotStartedEmpty() throws Exception {
+        cluster.startedLearner(4, "etcd4", PEER);
+
+        assertThat(new AddMember(newcomer(3, 5), LivingMembers.living(cluster)).inspect())
+                .isEqualTo(StepState.blocked(
+                        "etcd4 is a member already, and its data is gone", "remove it first: member remove etcd4"));
+    }
+
+    @Test
+    void dataOfAnEarlierMembershipIsRefused() throws Exception {
+        host.withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY);
+
+        assertThat(new AddMember(newcomer(3, 5), LivingMembers.living(cluster)).inspect())
+                .isEqualTo(StepState.blocked(
+                        "/var/lib/etcd holds data of a member that left prod",
+                        "move it aside: cluster down --member etcd4"));
+        assertThat(new AddMember(newcomer(3, 5), LivingMembers.living(cluster))
+                        .afterParking()
+                        .inspect())
+                .isEqualTo(StepState.unknownUntil("move former data aside"));
+    }
+
+    @Test
+    void promotesAsSoonAsItHasCaughtUp() throws Exception {
+        host.withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY).withService("etcd", State.RUNNING);
+        cluster.startedLearner(4, "etcd4", PEER).refusing(Refusal.LEARNER_BEHIND);
+        Step step = new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster));
+
+        assertThat(step.inspect()).isEqualTo(StepState.needed("it is a learner", List.of("member promote etcd4")));
+        step.apply();
+
+        assertThat(cluster.changes()).containsOnlyOnce("promote 4");
+        assertThat(step.inspect()).isEqualTo(StepState.done("it is a voting member"));
+    }
+
+    @Test
+    void sendsThePromotionToTheLeader() throws Exception {
+        host.withService("etcd", State.RUNNING);
+        FakeCluster two = new FakeCluster("http://e1", "http://e2")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .startedLearner(4, "etcd4", PEER)
+                .answering("http://e1", 1, 2, 100)
+                .answering("http://e2", 2, 2, 100);
+
+        new PromoteMember(newcomer(3, 5), LivingMembers.living(two)).apply();
+
+        assertThat(two.changes()).containsExactly("at http://e2", "promote 4");
+    }
+
+    @Test
+    void aNewcomerThatNeverCatchesUpStaysWithoutAVote() {
+        host.withService("etcd", State.RUNNING);
+        cluster.unstarted(4, PEER, true);
+
+        assertThatThrownBy(new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster))::apply)
+                .hasMessage("it has not caught up within 1 s; it stays a learner, which does not affect the quorum");
+    }
+
+    @Test
+    void aNewcomerThatEndsIsToldWithItsReason() {
+        host.withService("etcd", State.DEAD).withLog("{\"level\":\"fatal\",\"msg\":\"member count is unequal\"}");
+        cluster.unstarted(4, PEER, true);
+
+        assertThatThrownBy(new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster))::apply)
+                .hasMessage("it has ended: member count is unequal");
+    }
+
+    @Test
+    void aNewcomerIsToldTheMembershipAsTheClusterHasIt() {
+        cluster.unstarted(0xab, "https://10.0.0.7:2380", true).unstarted(4, PEER, true);
+
+        assertThat(newcomer(3, 5).initialCluster(cluster.membership().list(false)))
+                .isEqualTo("etcd1=http://peer1:2380,etcd2=http://peer2:2380,etcd3=http://peer3:2380,"
+                        + "ab=https://10.0.0.7:2380,etcd4=https://10.0.0.4:2380");
+    }
+
+    @Test
+    void aMemberThatNeverStartedIsTakenOutToo() throws Exception {
+        cluster.unstarted(4, PEER, false);
+        Step step = new RemoveMember(newcomer(3, 5), LivingMembers.living(cluster));
+
+        assertThat(step.inspect())
+                .isEqualTo(
+                        StepState.needed("3 members will be left, 3 of them answer", List.of("member remove etcd4")));
+        step.apply();
+
+        assertThat(cluster.changes()).containsExactly("remove 4");
+        assertThat(step.inspect()).isEqualTo(StepState.done("it is not a member"));
+    }
+
+    @Test
+    void aLearnerThatAnswersIsNoVoteForARemoval() throws Exception {
+        FakeCluster two = new FakeCluster("http://e1", "http://e2", "http://e3")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .learner(3, "etcd3", "http://e3")
+                .unstarted(4, PEER, false)
+                .answering("http://e1", 1, 1, 100)
+                .answering("http://e3", 3, 1, 100);
+
+        assertThat(new RemoveMember(newcomer(3, 5), LivingMembers.living(two)).inspect())
+                .isEqualTo(StepState.blocked(
+                        "of the 2 members left 1 answer, and 2 are needed", "repair one of the others first"));
+    }
+
+    @Test
+    void waitsWhileEtcdFindsItTooEarlyToRemove() throws Exception {
+        cluster.unstarted(4, PEER, false).refusing(Refusal.MEMBERS_NOT_CONNECTED, Refusal.MEMBERS_NOT_CONNECTED);
+
+        new RemoveMember(newcomer(3, 5), LivingMembers.living(cluster)).apply();
+
+        assertThat(cluster.changes()).containsExactly("remove 4");
+    }
+
+    @Test
+    void waitsForTheElectionAfterTheLeaderHasDied() throws Exception {
+        FakeCluster electing = new FakeCluster("http://e1", "http://e2")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .unstarted(4, PEER, false)
+                .answering("http://e1", 1, 4, 100)
+                .answering("http://e2", 2, 0, 100)
+                .withoutQuorum();
+        Polling patience = new Polling(
+                _ -> electing.answering("http://e2", 2, 2, 100).withQuorum(),
+                Duration.ofSeconds(1),
+                Duration.ofMillis(250));
+        Step step =
+                new RemoveMember(newcomer(3, 5), LivingMembers.living(electing).with(patience));
+
+        assertThat(step.inspect())
+                .isEqualTo(
+                        StepState.needed("2 members will be left, 2 of them answer", List.of("member remove etcd4")));
+        step.apply();
+
+        assertThat(electing.changes()).containsExactly("remove 4");
+        assertThat(step.inspect()).isEqualTo(StepState.done("it is not a member"));
+    }
+
+    private JoiningMember newcomer(int major, int minor) {
+        return LivingMembers.newcomer(host, "etcd4", PEER, major, minor);
+    }
+}

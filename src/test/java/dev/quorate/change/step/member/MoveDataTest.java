@@ -1,0 +1,101 @@
+package dev.quorate.change.step.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.change.binary.InstalledEtcd;
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.ConfigurationForm;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.testing.FakeHost;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class MoveDataTest {
+
+    private static final Path FORMER = Path.of("/var/lib/etcd");
+    private static final Path WANTED = Path.of("/srv/etcd");
+    private static final String SAME = "test /var/lib/etcd/member -ef /srv/etcd/member";
+
+    private final FakeHost host = new FakeHost("etcd1").answeringBeginning("sh -c", "");
+
+    @Test
+    void stopsAMemberThatSystemdIsAboutToStartAgain() throws Exception {
+        withData(FORMER);
+        host.withService("etcd.service", State.DEAD);
+
+        step().apply();
+
+        assertThat(host.changes().getFirst()).isEqualTo("stop etcd.service");
+    }
+
+    @Test
+    void keepsARebootFromStartingTheMemberBeforeItsDataIsMoved() throws Exception {
+        withData(FORMER);
+        host.withService("etcd.service", State.STOPPED);
+
+        step().apply();
+
+        assertThat(String.join("\n", host.changes())).containsSubsequence("disable", "/srv/etcd/member");
+    }
+
+    @Test
+    void neverStartsAMemberWithDataThatWasInTheNewDirectoryBefore() throws Exception {
+        withData(FORMER);
+        withData(WANTED);
+        host.answering(SAME, 1, "", "");
+
+        assertThat(step().inspect())
+                .isEqualTo(StepState.blocked(
+                        "both /var/lib/etcd/member and /srv/etcd/member have data of an etcd",
+                        "find out which of them etcd1 uses (data-dir in its configuration), and rename the other one"));
+    }
+
+    @Test
+    void leavesDataAloneThatALinkLeadsTo() throws Exception {
+        withData(FORMER);
+        withData(WANTED);
+        host.answering(SAME, "");
+
+        assertThat(step().inspect()).isEqualTo(StepState.done());
+    }
+
+    @Test
+    void checksTheFreeSpaceBeforeTheMemberIsStopped() throws Exception {
+        withData(FORMER);
+        host.answeringBeginning("sh -c", "it takes 6000 MB, and 900 MB are free\n");
+
+        assertThat(step().inspect())
+                .isEqualTo(StepState.blocked(
+                        "its data does not fit into /srv/etcd: it takes 6000 MB, and 900 MB are free",
+                        "free disk space there, or choose another data-directory"));
+    }
+
+    private void withData(Path directory) {
+        host.withDirectory(directory.resolve("member"), FileAccess.PRIVATE_DIRECTORY);
+    }
+
+    private Step step() {
+        return new MoveData(node(FORMER), node(WANTED), LivingMembers.living(LivingMembers.three()), false, "now");
+    }
+
+    private Node node(Path data) {
+        return new Node(
+                "etcd1",
+                host,
+                "etcd.service",
+                new InstalledEtcd(Path.of("/usr/bin/etcd"), new EtcdVersion(3, 5, 30)),
+                new Node.Configuration(
+                        ConfigurationForm.YAML_FILE,
+                        Path.of("/etc/etcd/etcd.yaml"),
+                        NodeSettings.NONE.with(Setting.NAME, "etcd1").with(Setting.DATA_DIR, data)),
+                Optional.empty(),
+                true);
+    }
+}

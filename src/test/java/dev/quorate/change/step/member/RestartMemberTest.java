@@ -1,0 +1,346 @@
+package dev.quorate.change.step.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.binary.InstalledEtcd;
+import dev.quorate.change.node.AwaitedChanges;
+import dev.quorate.change.node.AwaitedChanges.Awaited;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.OutdatedProcess;
+import dev.quorate.change.node.RestartCause;
+import dev.quorate.change.node.RestartOrder;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.Plan;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.RememberingStep;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.ConfigurationForm;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.testing.FakeCluster;
+import dev.quorate.testing.FakeHost;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(20)
+class RestartMemberTest {
+
+    private static final Path DATA = Path.of("/var/lib/etcd");
+    private static final Path CONFIGURATION = Path.of("/etc/etcd/etcd.yaml");
+
+    private final FakeHost host = new FakeHost("etcd1").withService("etcd", State.RUNNING);
+    private final Set<String> owing = new TreeSet<>();
+
+    @Test
+    void leavesAMemberAloneThatRunsWithWhatIsThere() throws Exception {
+        assertThat(restart("etcd1", threeLedBy(1)).inspect()).isEqualTo(StepState.done());
+    }
+
+    @Test
+    void tellsWhyAndHowManyVotesAreLeftMeanwhile() throws Exception {
+        owing.add("etcd1");
+
+        assertThat(restart("etcd1", threeLedBy(2)).inspect())
+                .isEqualTo(StepState.needed(
+                        "its unit changed (meanwhile 2 of 3 voters, 2 needed)", List.of("restart etcd")));
+    }
+
+    @Test
+    void handsTheLeadToAnotherBeforeItRestartsTheLeader() throws Exception {
+        owing.add("etcd1");
+        FakeCluster cluster = threeLedBy(1);
+        Step step = restart("etcd1", cluster);
+
+        assertThat(step.inspect())
+                .isEqualTo(StepState.needed(
+                        "its unit changed (meanwhile 2 of 3 voters, 2 needed)",
+                        List.of(Change.varying("move-leader etcd3", "move-leader"), Change.of("restart etcd"))));
+        step.apply();
+
+        assertThat(cluster.changes()).containsExactly("move-leader 3");
+        assertThat(host.changes()).containsExactly("stop etcd", "start etcd");
+    }
+
+    @Test
+    void theLeadersTurnIsLast() {
+        owing.addAll(List.of("etcd1", "etcd2", "etcd3"));
+        FakeCluster cluster = threeLedBy(1);
+        Plan plan = new Plan(
+                "roll",
+                "roll again",
+                List.of(Stage.oneByOne(List.of("etcd1", "etcd2", "etcd3"), member -> restart(member, cluster))));
+
+        List<StepOutcome> outcomes = new PlanRunner(Clock.systemUTC(), 4)
+                .preview(plan, PlanListener.NONE)
+                .outcomes();
+
+        assertThat(outcomes).extracting(outcome -> outcome.step().target()).containsExactly("etcd2", "etcd3", "etcd1");
+    }
+
+    @Test
+    void refusesARestartThatWouldCostTheQuorum() throws Exception {
+        owing.add("etcd1");
+        FakeCluster cluster = new FakeCluster("http://e1", "http://e2", "http://e3")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .member(3, "etcd3", "http://e3")
+                .answering("http://e1", 1, 2, 100)
+                .answering("http://e2", 2, 2, 100);
+        Step step = restart("etcd1", cluster);
+
+        assertThat(step.inspect())
+                .isEqualTo(StepState.blocked(
+                        "its unit changed, but without it there is no quorum: 1 of 3 voters would be healthy, and 2 are"
+                                + " needed",
+                        "repair the other members first, status shows them; or add --allow-outage where clients may"
+                                + " wait until it is back"));
+        assertThatThrownBy(step::apply).isInstanceOf(OperatorException.class);
+        assertThat(host.changes()).isEmpty();
+    }
+
+    @Test
+    void theVotesAreKnownOnlyOnceThePlanHasStartedWhoIsDown() throws Exception {
+        owing.add("etcd1");
+        FakeCluster cluster = new FakeCluster("http://e1", "http://e2")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .answering("http://e1", 1, 1, 100);
+        FakeHost down = new FakeHost("etcd2");
+        Step step = new RestartMember(
+                node("etcd1"),
+                List.of(cause("etcd1")),
+                living(cluster),
+                new ExpectedVotes(List.of(node("etcd2", down)), List.of()),
+                RestartRules.USUAL);
+
+        assertThat(step.inspect())
+                .isEqualTo(
+                        StepState.waiting("its unit changed (now 0 of 2 voters, 2 needed)", "start member on etcd2"));
+        assertThatThrownBy(step::apply).hasMessageContaining("waits for 'start member on etcd2'");
+        assertThat(host.changes()).isEmpty();
+    }
+
+    @Test
+    void aRestartWithoutVotesWaitsForTheNewcomerThatBringsThem() throws Exception {
+        owing.add("etcd1");
+        FakeCluster cluster = new FakeCluster("http://e1", "http://e2")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .answering("http://e1", 1, 1, 100)
+                .answering("http://e2", 2, 1, 100);
+        JoiningMember third = new JoiningMember(node("etcd3"));
+        Step step = new RestartMember(
+                node("etcd1"),
+                List.of(cause("etcd1")),
+                living(cluster),
+                new ExpectedVotes(List.of(), List.of(third)),
+                RestartRules.USUAL);
+
+        assertThat(step.inspect())
+                .isEqualTo(
+                        StepState.waiting("its unit changed (now 1 of 2 voters, 2 needed)", "promote member on etcd3"));
+        assertThatThrownBy(step::apply).hasMessageContaining("waits for 'promote member on etcd3'");
+        assertThat(host.changes()).isEmpty();
+    }
+
+    @Test
+    void theOnlyMemberIsRestartedOnlyWhereAnOutageIsAllowed() throws Exception {
+        owing.add("etcd1");
+        FakeCluster cluster =
+                new FakeCluster("http://e1").member(1, "etcd1", "http://e1").answering("http://e1", 1, 1, 100);
+
+        assertThat(restart("etcd1", cluster).inspect())
+                .isInstanceOfSatisfying(
+                        StepState.Blocked.class,
+                        blocked -> assertThat(blocked.remedy())
+                                .startsWith("use a cluster of at least three members; or add --allow-outage"));
+        Step allowed = new RestartMember(
+                node("etcd1"),
+                List.of(cause("etcd1")),
+                living(cluster),
+                ExpectedVotes.NONE,
+                RestartRules.allowing(true));
+        allowed.apply();
+        assertThat(host.changes()).containsExactly("stop etcd", "start etcd");
+    }
+
+    @Test
+    void whereNoMemberAnswersARestartNeedsAnOutageThatIsAllowed() throws Exception {
+        owing.add("etcd1");
+        FakeCluster silent = new FakeCluster("http://e1");
+        Step allowed = new RestartMember(
+                node("etcd1"),
+                List.of(cause("etcd1")),
+                living(silent),
+                ExpectedVotes.NONE,
+                RestartRules.allowing(true));
+
+        assertThatThrownBy(restart("etcd1", silent)::inspect).isInstanceOf(OperatorException.class);
+        assertThat(allowed.inspect())
+                .isEqualTo(StepState.needed("its unit changed; no member answers", List.of("restart etcd")));
+        allowed.apply();
+
+        assertThat(host.changes()).containsExactly("stop etcd", "start etcd");
+    }
+
+    @Test
+    void aMemberThatTakesNoPartCostsNothing() throws Exception {
+        owing.add("etcd1");
+        FakeCluster cluster = new FakeCluster("http://e1", "http://e2", "http://e3")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .member(3, "etcd3", "http://e3")
+                .answering("http://e1", 1, 0, 100)
+                .answering("http://e2", 2, 0, 100);
+
+        assertThat(restart("etcd1", cluster).inspect())
+                .isEqualTo(StepState.needed("its unit changed", List.of("restart etcd")));
+    }
+
+    @Test
+    void saysWhyAMemberDoesNotComeBackAndTouchesNoOther() {
+        owing.add("etcd1");
+        FakeCluster cluster = new FakeCluster("http://e1", "http://e2", "http://e3")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .member(3, "etcd3", "http://e3")
+                .answering("http://e2", 2, 2, 100)
+                .answering("http://e3", 3, 2, 100);
+
+        assertThatThrownBy(restart("etcd1", cluster)::apply)
+                .isInstanceOf(OperatorException.class)
+                .hasMessage("it was restarted but has not rejoined the cluster after 1 s; the other members were not"
+                        + " changed");
+    }
+
+    @Test
+    void onOrderEachMemberIsRestartedOnceAndOneThatIsDownIsStarted() throws Exception {
+        FakeCluster cluster = threeLedBy(2);
+        host.withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY).withService("etcd", State.DEAD);
+        Step step = new RestartMember(
+                node("etcd1"),
+                List.of(new RestartOrder(node("etcd1"))),
+                living(cluster),
+                ExpectedVotes.NONE,
+                RestartRules.USUAL);
+
+        assertThat(step.inspect()).isEqualTo(StepState.needed("has died"));
+        step.apply();
+
+        assertThat(host.changes()).containsExactly("start etcd");
+        assertThat(step.inspect()).isEqualTo(StepState.done());
+    }
+
+    @Test
+    void whatTheHostFindsNewerThanTheProcessIsTheReason() throws Exception {
+        OutdatedProcess process = new OutdatedProcess(node("etcd1"), List.of(CONFIGURATION));
+        host.withChangedSinceStart(Path.of("/usr/bin/etcd"), CONFIGURATION);
+
+        assertThat(process.look())
+                .isEqualTo(StepState.needed("it was started before /usr/bin/etcd and /etc/etcd/etcd.yaml changed"));
+    }
+
+    @Test
+    void aPreviewKnowsWhatEarlierStepsWillChange() throws Exception {
+        RememberingStep write = new RememberingStep(new Changing(Change.added("snapshot-count: 7")));
+        RestartCause cause = new AwaitedChanges(
+                node("etcd1"),
+                List.of(new Awaited(write, "its configuration changes", Change.LineChange.class::isInstance)));
+
+        assertThat(cause.look()).isEqualTo(StepState.unknownUntil("write"));
+        write.inspect();
+        assertThat(cause.look()).isEqualTo(StepState.needed("its configuration changes"));
+        host.withService("etcd", State.STOPPED);
+        assertThat(cause.look()).isEqualTo(StepState.done());
+    }
+
+    /** Has this to change, always. */
+    private record Changing(Change change) implements Step {
+        @Override
+        public String title() {
+            return "write";
+        }
+
+        @Override
+        public String target() {
+            return "etcd1";
+        }
+
+        @Override
+        public StepState inspect() {
+            return StepState.needed("is different", List.of(change));
+        }
+
+        @Override
+        public void apply() {}
+    }
+
+    private static FakeCluster threeLedBy(long leader) {
+        return new FakeCluster("http://e1", "http://e2", "http://e3")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .member(3, "etcd3", "http://e3")
+                .answering("http://e1", 1, leader, 100)
+                .answering("http://e2", 2, leader, 99)
+                .answering("http://e3", 3, leader, 100);
+    }
+
+    private Step restart(String member, FakeCluster cluster) {
+        return new RestartMember(
+                node(member), List.of(cause(member)), living(cluster), ExpectedVotes.NONE, RestartRules.USUAL);
+    }
+
+    private RestartCause cause(String member) {
+        return () -> owing.contains(member) ? StepState.needed("its unit changed") : StepState.done();
+    }
+
+    private static RunningCluster living(FakeCluster cluster) {
+        EtcdSettings settings = new EtcdSettings(
+                List.of(new Endpoint("http://e1")),
+                EtcdSettings.Tls.NONE,
+                Optional.empty(),
+                EtcdSettings.Timeouts.DEFAULT,
+                EtcdSettings.KeepAlive.DEFAULT);
+        Polling patience = new Polling(duration -> {}, Duration.ofSeconds(1), Duration.ofMillis(500));
+        return new RunningCluster("prod", _ -> cluster, settings, patience);
+    }
+
+    private Node node(String name) {
+        return node(name, host);
+    }
+
+    private static Node node(String name, FakeHost on) {
+        return new Node(
+                name,
+                on,
+                "etcd",
+                new InstalledEtcd(Path.of("/usr/bin/etcd"), new EtcdVersion(3, 5, 30)),
+                new Node.Configuration(
+                        ConfigurationForm.YAML_FILE,
+                        CONFIGURATION,
+                        NodeSettings.NONE.with(Setting.NAME, name).with(Setting.DATA_DIR, DATA)),
+                Optional.empty(),
+                true);
+    }
+}

@@ -1,0 +1,234 @@
+package dev.quorate.change.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.output.Surface;
+import dev.quorate.kernel.output.ViewWriter;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.Plan;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PlanViewTest {
+
+    private static final OwnNames NAMES = OwnNames.of(ClusterSpec.of(
+            "prod",
+            List.of(
+                    NodeSpec.of("etcd1", "10.0.0.1"),
+                    NodeSpec.of("etcd2", "10.0.0.2"),
+                    NodeSpec.of("etcd10", "10.0.0.10"))));
+
+    private record Found(String title, String target, StepState state) implements Step {
+        @Override
+        public StepState inspect() {
+            return state;
+        }
+
+        @Override
+        public void apply() {
+            throw new AssertionError("a preview only looks");
+        }
+    }
+
+    @Test
+    void whatIsToBeDoneAlikeIsToldOnce() {
+        StepState missing = StepState.needed("it is missing", List.of(Change.added("line")));
+
+        assertThat(lines(
+                        new Found("write unit", "etcd1", missing),
+                        new Found("write unit", "etcd2", missing),
+                        new Found("write unit", "etcd3", StepState.done()),
+                        new Found("start member", "etcd1", StepState.unknownUntil("write unit"))))
+                .containsExactly(
+                        "write unit on etcd1, etcd2: it is missing",
+                        "    + line",
+                        "start member on etcd1: known only after 'write unit'",
+                        "3 to do, 1 done already");
+    }
+
+    @Test
+    void aTargetThatComesTwiceInTheSameWayIsNamedOnce() {
+        StepState later = StepState.unknownUntil("start member");
+
+        assertThat(lines(
+                        new Found("wait until healthy", "prod", later), new Found("wait until healthy", "prod", later)))
+                .containsExactly(
+                        "wait until healthy on prod: known only after 'start member'", "2 to do, 0 done already");
+    }
+
+    @Test
+    void saysThatNothingIsToBeDone() {
+        assertThat(lines(new Found("write unit", "etcd1", StepState.done()))).containsExactly("already up to date");
+    }
+
+    @Test
+    void tellsAWarningOfSeveralHostsOnce() {
+        StepState slow = StepState.done("", List.of("its clock is 3 s off"));
+
+        assertThat(lines(new Found("check host", "etcd1", slow), new Found("check host", "etcd2", slow)))
+                .containsExactly("warning: etcd1, etcd2: its clock is 3 s off", "nothing would be changed");
+    }
+
+    @Test
+    void tellsWhatIsWorthAWarningThoughNothingIsToBeDone() {
+        assertThat(lines(new Found("check members", "prod", StepState.done("", List.of("etcd4 is not in the file")))))
+                .containsExactly("warning: prod: etcd4 is not in the file", "nothing would be changed");
+    }
+
+    @Test
+    void hostsThatDifferInTheirNamesOnlyAreFolded() {
+        assertThat(lines(
+                        NAMES,
+                        new Found("write node configuration", "etcd1", configured("etcd1", "10.0.0.1")),
+                        new Found("write node configuration", "etcd2", configured("etcd2", "10.0.0.2")),
+                        new Found("write node configuration", "etcd10", configured("etcd10", "10.0.0.10"))))
+                .containsExactly(
+                        "write node configuration on etcd1, etcd2, etcd10: it is different",
+                        "    + name: <name>",
+                        "    + listen-peer-urls: https://<address>:2380",
+                        "    + initial-cluster: etcd1=https://10.0.0.1:2380,etcd2=https://10.0.0.2:2380",
+                        "    + quota: 7",
+                        "(<name> and <address> are each host's own)",
+                        "3 to do, 0 done already");
+    }
+
+    @Test
+    void aHostThatDiffersOtherwiseIsNotFolded() {
+        StepState more =
+                StepState.needed("it is different", List.of(Change.added("name: etcd2"), Change.removed("quota: 8")));
+
+        assertThat(lines(
+                        NAMES,
+                        new Found(
+                                "write",
+                                "etcd1",
+                                StepState.needed("it is different", List.of(Change.added("name: etcd1")))),
+                        new Found("write", "etcd2", more)))
+                .containsExactly(
+                        "write on etcd1: it is different",
+                        "    + name: etcd1",
+                        "write on etcd2: it is different",
+                        "    + name: etcd2",
+                        "    - quota: 8",
+                        "2 to do, 0 done already");
+    }
+
+    @Test
+    void rulesForEachOtherMemberAreOne() {
+        StepState first = StepState.needed(
+                "rules are missing", List.of("allow from 10.0.0.2", "allow from 10.0.0.10", "allow from 10.9.0.0/16"));
+        StepState second = StepState.needed(
+                "rules are missing", List.of("allow from 10.0.0.1", "allow from 10.0.0.10", "allow from 10.9.0.0/16"));
+
+        assertThat(lines(
+                        NAMES,
+                        new Found("configure firewall", "etcd1", first),
+                        new Found("configure firewall", "etcd2", second)))
+                .containsExactly(
+                        "configure firewall on etcd1, etcd2: rules are missing",
+                        "    allow from <address of each other member>",
+                        "    allow from 10.9.0.0/16",
+                        "(<name> and <address> are each host's own)",
+                        "2 to do, 0 done already");
+    }
+
+    @Test
+    void ofANewFileTheNumberOfLinesIsTold() {
+        List<Change> unit =
+                IntStream.range(0, 20).mapToObj(line -> Change.added("" + line)).toList();
+
+        assertThat(lines(new Found("write unit", "etcd1", StepState.needed("it is missing", unit))))
+                .containsExactly(
+                        "write unit on etcd1: it is missing",
+                        "    + 20 lines, which --full shows",
+                        "1 to do, 0 done already");
+    }
+
+    @Test
+    void theCauseComesFirstThenWhatIsRefused() {
+        Step blind = new Step() {
+            @Override
+            public String title() {
+                return "connect to host";
+            }
+
+            @Override
+            public String target() {
+                return "etcd3";
+            }
+
+            @Override
+            public StepState inspect() {
+                throw OperatorException.of(ExitCode.BAD_CONNECTION, "no route to 10.0.0.3", "see that it is on");
+            }
+
+            @Override
+            public void apply() {}
+        };
+
+        assertThat(lines(
+                        new Found("write unit", "etcd1", StepState.needed("it is missing")),
+                        new Found("check host", "etcd2", StepState.blocked("its disk is full", "make room")),
+                        blind))
+                .containsExactly(
+                        "could not look at etcd3: no route to 10.0.0.3",
+                        "    see that it is on",
+                        "cannot check host on etcd2: its disk is full",
+                        "    make room",
+                        "write unit on etcd1: it is missing",
+                        "1 to do, 0 done already, 1 refused, 1 not looked at");
+    }
+
+    @Test
+    void aTerminalWrapsChangesBetweenWords() {
+        Step step = new Found(
+                "issue", "prod", StepState.needed("due", List.of("etcd1-server, etcd2-server, etcd3-server")));
+        PlanReport report = new PlanRunner(Clock.systemUTC(), 1)
+                .preview(new Plan("renew", "", List.of(Stage.of(step))), PlanListener.NONE);
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+
+        new ViewWriter(screen, Surface.terminal(40))
+                .write(new PlanView(report, OwnNames.NONE, false), OutputFormat.AUTO);
+
+        assertThat(screen.toString(StandardCharsets.UTF_8).lines())
+                .containsSequence("    etcd1-server, etcd2-server,", "    etcd3-server");
+    }
+
+    private static StepState configured(String name, String address) {
+        return StepState.needed(
+                "it is different",
+                List.of(
+                        Change.added("name: " + name),
+                        Change.added("listen-peer-urls: https://" + address + ":2380"),
+                        Change.added("initial-cluster: etcd1=https://10.0.0.1:2380,etcd2=https://10.0.0.2:2380"),
+                        Change.added("quota: 7")));
+    }
+
+    private static List<String> lines(Step... steps) {
+        return lines(OwnNames.NONE, steps);
+    }
+
+    private static List<String> lines(OwnNames names, Step... steps) {
+        Plan plan =
+                new Plan("cluster up", "run it again", List.of(new Stage("all", Stage.Order.PARALLEL, List.of(steps))));
+        PlanReport report = new PlanRunner(Clock.systemUTC(), 4).preview(plan, PlanListener.NONE);
+        ByteArrayOutputStream lines = new ByteArrayOutputStream();
+        new PlanView(report, names, false).lines(bytes -> lines.writeBytes(bytes));
+        return lines.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+}

@@ -1,0 +1,146 @@
+package dev.quorate.console.help;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Catalogs;
+import dev.quorate.console.line.CommandCatalog;
+import dev.quorate.feature.practice.sandbox.SandboxProcesses;
+import dev.quorate.format.kubernetes.KubeSamples;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.testing.BuiltProgram;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The examples in help, on one practice cluster. All are explained, which is a dry run of those that change something. Those
+ * that need no other hosts and no terminal, and end soon, are also run; {@link TypedExamplesE2E} runs the others.
+ */
+@Timeout(600)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class HelpExamplesE2E {
+
+    @TempDir
+    private static Path home;
+
+    private static BuiltProgram quorate;
+    private static CommandCatalog catalog;
+
+    @BeforeAll
+    static void start() throws Exception {
+        quorate = new BuiltProgram(home);
+        catalog = Catalogs.real(home.resolve("catalog"));
+        String objects = KubeSamples.all().stream()
+                .filter(sample -> !sample.key().text().contains("masterleases"))
+                .map(sample ->
+                        "put " + sample.key() + " " + Quoting.of(sample.value().word()) + "\n")
+                .collect(Collectors.joining());
+        BuiltProgram.Result started =
+                run("sandbox up\n" + objects + "put /app/limit 1\n".repeat(60) + "snapshot save backup.db\n");
+        assertThat(started.status()).as(started.error()).isZero();
+    }
+
+    @AfterAll
+    static void stop() {
+        SandboxProcesses.endAllBelow(home);
+    }
+
+    @Test
+    @Order(1)
+    void aScriptWithEveryStatementIsCheckedFirstAndRuns() throws Exception {
+        EveryStatement.check(quorate, "sandbox");
+    }
+
+    @Test
+    @Order(2)
+    void explainingEveryExampleChangesNothing() throws Exception {
+        List<String> lines = catalog.commands().stream()
+                .filter(command -> !command.hidden())
+                .flatMap(command -> HelpExamples.of(command).stream())
+                .filter(example -> !example.contains("rclone:"))
+                .map(example -> "explain " + local(example).replaceFirst(" (\\||>+) [^']*$", "") + "\n")
+                .toList();
+        List<String> before = state();
+
+        BuiltProgram.Result explained = run(String.join("", lines));
+
+        assertThat(explained.error()).doesNotContain("internal error");
+        assertThat(explained.output().lines().filter("effect:"::equals).count())
+                .as(explained.error())
+                .isEqualTo(lines.size());
+        assertThat(state()).containsExactlyElementsOf(before);
+    }
+
+    @Test
+    @Order(3)
+    void examplesRun() throws Exception {
+        String script = ExampleScript.RUN.text(
+                catalog, example -> example.startsWith("cluster init") ? example : local(example));
+
+        BuiltProgram.Result result = run(script.replace("694d77aa9e38260f", "$lease"));
+
+        assertThat(result.error().lines().filter(line -> line.startsWith("Error")))
+                .as(result.error())
+                .isEmpty();
+        assertThat(result.status()).isZero();
+    }
+
+    /** The example with the names, addresses, paths and revisions of this test. */
+    private static String local(String example) {
+        return example.replaceAll("\\bprod\\b", "sandbox")
+                .replaceAll("\\b(10|203)\\.(?=\\d)", "127.")
+                .replace("--period 30s", "--period 1s")
+                .replace("3.5.33", EtcdBinaries.V3_5)
+                .replace("staging --", "sandbox --")
+                .replace("@vault", "@127.0.0.1")
+                .replace(" /var/lib/", " ")
+                .replaceAll("\\b(1200|5000)\\b", "50");
+    }
+
+    /** The cluster's content, its processes, and the files, except for those that running members and every line write. */
+    private static List<String> state() throws Exception {
+        List<String> state =
+                new ArrayList<>(run("get '' --prefix --hex; member list; user list; role list; lease list; auth status")
+                        .output()
+                        .lines()
+                        .toList());
+        SandboxProcesses.below(home).forEach(process -> state.add("process " + process.pid()));
+        try (Stream<Path> files = Files.walk(home)) {
+            files.filter(Files::isRegularFile)
+                    .filter(file -> !home.relativize(file)
+                            .toString()
+                            .matches("(output|error)\\d+|lines|.*(/member/|audit|sizes).*|.*log"))
+                    .sorted()
+                    .forEach(file -> state.add(file + " " + file.toFile().lastModified()));
+        }
+        return state;
+    }
+
+    private static BuiltProgram.Result run(String script) throws Exception {
+        Files.writeString(home.resolve("lines"), script);
+        Path etcd = EtcdBinaries.etcd(EtcdBinaries.V3_6).getParent();
+        return quorate.script(
+                "cd && \"$QUORATE\" run lines --yes --keep-going",
+                Map.of(
+                        "PATH",
+                        etcd + ":" + System.getenv("PATH"),
+                        "QUORATE_CACHE",
+                        etcd.getParent().getParent().toString(),
+                        "VISUAL",
+                        "true"),
+                List.of());
+    }
+}

@@ -1,0 +1,132 @@
+package dev.quorate.console.recording;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.Catalogs;
+import dev.quorate.console.line.Lexer;
+import dev.quorate.console.line.SafeText;
+import dev.quorate.console.line.ScriptVariables;
+import dev.quorate.console.line.SourceText;
+import dev.quorate.console.run.Outcome;
+import dev.quorate.session.ContextStore;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.SessionResolver;
+import dev.quorate.session.Sessions;
+import dev.quorate.testing.MovableClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RecordingTest {
+
+    @TempDir
+    private Path home;
+
+    private final List<String> notes = new ArrayList<>();
+    private Recording recording;
+    private Path file;
+
+    @BeforeEach
+    void makeRecording() {
+        Sessions sessions =
+                new Sessions(new SessionResolver(Map.of(), new ContextStore(new QuorateHome(home))).forOneLine());
+        SafeText text = new SafeText(Catalogs.real(home));
+        recording = new Recording(
+                sessions,
+                new MovableClock(Instant.EPOCH),
+                () -> text,
+                line -> line.replace("8e9e05c52164694d", "etcd1"));
+        file = home.resolve("session.q");
+    }
+
+    private void type(String typed, int status) {
+        for (SourceText line : Lexer.lex(typed).lines()) {
+            recording.of(line, notes::add, () -> new Outcome(status, false));
+        }
+    }
+
+    @Test
+    void writesWhatRanAsAScript() throws IOException {
+        type("get before", 0);
+        recording.start(file);
+        type("put k 'a b'; member remove 8e9e05c52164694d", 0);
+        type("get missing --fail-missing", 7);
+        recording.stop();
+        type("get after", 0);
+
+        assertThat(Files.readString(file)).isEqualTo("""
+                # Recorded at 1970-01-01T00:00:00Z. To run it again: quorate run FILE
+                put k 'a b'
+                member remove etcd1
+                # Failed with status 7:
+                #   get missing --fail-missing
+                """);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+        assertThat(notes).isEmpty();
+    }
+
+    @Test
+    void refersToSecretsAndKeepsEverythingElseAsItWasMeant() throws IOException {
+        String typed = "put $HOME \"${x}\" ; put '$a' $'\\x24b' ; txn <<END\n$c\nEND\n";
+        recording.start(file);
+        type(typed, 0);
+        type("user add ann:s3cret; user add bob --new-user-password s3cret", 0);
+
+        String script = Files.readString(file);
+        List<SourceText> replayed = Lexer.lex(
+                        script, new ScriptVariables(Map.of(), Map.of("SECRET_1", "x y", "SECRET_2", "z")))
+                .lines();
+
+        assertThat(script).doesNotContain("s3cret").contains("export SECRET_1\nuser add ann:${env:SECRET_1}\n");
+        assertThat(replayed.subList(0, 3))
+                .extracting(SourceText::texts)
+                .isEqualTo(
+                        Lexer.lex(typed).lines().stream().map(SourceText::texts).toList());
+        assertThat(replayed.get(2).input()).contains("$c\n");
+        assertThat(replayed.get(3).texts()).containsExactly("user", "add", "ann:x y");
+        assertThat(replayed.get(4).texts()).containsExactly("user", "add", "bob", "--new-user-password", "z");
+    }
+
+    @Test
+    void refersToSecretsOfTheShellAsTheShellDoes() throws IOException {
+        recording.start(file);
+        type("get a | curl -u ann:s3cret x; !curl --token s3cret $HOME", 0);
+        recording.stop();
+
+        assertThat(Files.readString(file))
+                .contains("get a | curl -u ann:${SECRET_1} x\n", "!curl --token ${SECRET_2} $HOME\n");
+    }
+
+    @Test
+    void refersToSecretsInTheTextBelowALine() throws IOException {
+        recording.start(file);
+        type("put /db/password <<END\ns3cret\nEND\n", 0);
+        recording.stop();
+
+        assertThat(Files.readString(file)).endsWith("""
+                # Needs a secret in the environment: export SECRET_1
+                put /db/password <<END
+                ${env:SECRET_1}
+                END
+                """).doesNotContain("s3cret");
+    }
+
+    @Test
+    void overwritesNothing() throws IOException {
+        Files.writeString(file, "precious");
+
+        assertThatThrownBy(() -> recording.start(file)).hasMessage(file + " exists already");
+        assertThatThrownBy(recording::stop).hasMessage("nothing is recorded");
+        assertThat(Files.readString(file)).isEqualTo("precious");
+    }
+}

@@ -1,0 +1,41 @@
+package dev.quorate.console.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.kernel.command.EndOfInputException;
+import dev.quorate.kernel.output.RawText;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+class StreamQuestionsTest {
+
+    @Test
+    void endsWhereNobodyAnswers() {
+        StreamQuestions questions = new StreamQuestions(InputStream.nullInputStream(), false);
+
+        assertThatThrownBy(() -> questions.readSecret("Passphrase of ca.key: "))
+                .isInstanceOf(EndOfInputException.class);
+        assertThatThrownBy(() -> questions.readLine("compare> ")).isInstanceOf(EndOfInputException.class);
+    }
+
+    @Test
+    void takesALineByteForByteAndASecretAsTextOnly() {
+        byte[] raw = {'a', (byte) 0xfd, '\n', (byte) 0xfd, '\n'};
+        StreamQuestions questions = new StreamQuestions(new ByteArrayInputStream(raw), false);
+
+        assertThat(RawText.bytes(questions.readLine(""))).containsExactly('a', 0xfd);
+        assertThatThrownBy(() -> questions.readSecret("")).hasMessage("the answer on standard input is not UTF-8");
+    }
+
+    @Test
+    void takesALineForEachAnswer() {
+        StreamQuestions questions =
+                new StreamQuestions(new ByteArrayInputStream("one\r\ntwo".getBytes(StandardCharsets.US_ASCII)), false);
+
+        assertThat(questions.readLine("")).isEqualTo("one");
+        assertThat(questions.readSecret("")).containsExactly('t', 'w', 'o');
+    }
+}

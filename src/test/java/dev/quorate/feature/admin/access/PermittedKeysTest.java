@@ -1,0 +1,47 @@
+package dev.quorate.feature.admin.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.testing.Lines;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PermittedKeysTest {
+
+    private static final PermittedKeys KEYS = PermittedKeys.named("grants");
+    private static final CommandSpec GRANT = CommandSpec.named("grant", "Grants")
+            .arguments(KEYS.key(), KEYS.end())
+            .flags(KEYS.prefix(), KEYS.fromKey())
+            .runs(line -> {});
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "/*|/* is one key, not a pattern; write / --prefix for all keys that begin with /",
+                "/app/*|/app/* is one key, not a pattern; write /app/ --prefix for all keys that begin with /app/",
+                "/app/**|/app/** is one key, not a pattern; write /app/ --prefix for all keys that begin with /app/",
+                "/a/*/b|/a/*/b is one key, not a pattern; write /a/ --prefix for all keys that begin with /a/",
+                "*|* is one key, not a pattern; write '' --prefix for all keys that begin with ''",
+                "/app/|/app/ is one key; write /app/ --prefix for all keys that begin with /app/",
+                "/* --prefix|the * in /* is taken literally; write / --prefix for all keys that begin with /",
+            })
+    void saysThatEtcdKnowsNoPatternsAndNoFolders(String words, String said) {
+        assertThat(KEYS.takenLiterally(bind(words))).contains(said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/app", "/app/ --prefix", "/app/ --from-key", "/app/ /app0", "a*b", "'' --prefix"})
+    void saysNothingOfWhatIsMeantAsItStands(String words) {
+        assertThat(KEYS.takenLiterally(bind(words))).isEmpty();
+    }
+
+    private static Values bind(String words) {
+        return Lines.bind(
+                List.of(GRANT), List.of(("grant " + words).replace("''", "").split(" ")));
+    }
+}

@@ -1,0 +1,48 @@
+package dev.quorate.feature.admin.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.plan.Obstacles;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.file.ClusterDocument;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ClusterDownTest {
+
+    private static final ClusterSpec SPEC =
+            ClusterDocument.parse(Path.of("prod.yaml"), """
+                name: prod
+                token: kX2vTq8LmZ4wRb7NcY1s
+                members:
+                  - {name: etcd1, address: 10.0.0.1}
+                  - {name: etcd2, address: 10.0.0.2}
+                  - {name: etcd3, address: 10.0.0.3}
+                """).spec();
+
+    @Test
+    void saysHowAMemberLeavesWhoseHostIsGone() {
+        ClusterDown ofOne = new ClusterDown(SPEC, Optional.of(SPEC.members().getFirst()), false);
+
+        String name = SPEC.members().getFirst().name();
+        assertThat(ofOne.explained(unseen()).failure().hint())
+                .isEqualTo("run it again when the host is back; if it is gone for good: cluster shrink " + name);
+    }
+
+    @Test
+    void leavesOtherFailuresAsTheyAre() {
+        OperatorException unseen = unseen();
+        OperatorException refused = OperatorException.of(Obstacles.REFUSED, "cannot stop", "wait");
+
+        assertThat(new ClusterDown(SPEC, Optional.empty(), false).explained(unseen))
+                .isSameAs(unseen);
+        assertThat(new ClusterDown(SPEC, Optional.of(SPEC.members().getFirst()), false).explained(refused))
+                .isSameAs(refused);
+    }
+
+    private static OperatorException unseen() {
+        return OperatorException.of(Obstacles.UNSEEN, "could not look at etcd1", "is it on?");
+    }
+}

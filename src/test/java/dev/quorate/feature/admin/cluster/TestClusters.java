@@ -1,0 +1,119 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.local.LocalHost;
+import dev.quorate.adapter.remote.local.Supervisor;
+import dev.quorate.adapter.remote.ssh.SshHosts;
+import dev.quorate.adapter.remote.ssh.SshLimits;
+import dev.quorate.adapter.remote.ssh.SshQuestions;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.base.time.WorkingClock;
+import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.change.hosts.SshClusterHosts;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.EtcdSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.SshSpec;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.SpecWriter;
+import dev.quorate.testing.Auditors;
+import dev.quorate.testing.hosts.TestHosts;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Clusters on the test hosts, and what builds them within the test. */
+final class TestClusters {
+
+    /** A host that is gone is given up soon. */
+    private static final SshLimits IMPATIENT = new SshLimits(Duration.ofSeconds(3), Duration.ofSeconds(1));
+
+    private TestClusters() {}
+
+    static OperationRunner build(Path home, SshQuestions questions) {
+        Host here = new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real()));
+        OperationTools tools = new OperationTools(
+                here,
+                new EtcdBinaries(here, System.getenv()),
+                new GrpcClients(),
+                new WorkingClock(Clock.systemUTC()),
+                Sleeper.real());
+        return new OperationRunner(
+                spec -> connect(spec, home, questions), tools, Auditors.in(home), _ -> Optional.empty());
+    }
+
+    /** As by a console that is opened for one line. */
+    private static ClusterHosts.Hosts connect(ClusterSpec spec, Path home, SshQuestions questions) {
+        SshHosts connections = new SshHosts(questions, Map.of("HOME", home.toString()), IMPATIENT);
+        ClusterHosts.Hosts hosts = new SshClusterHosts(() -> connections).open(spec);
+        return new ClusterHosts.Hosts() {
+            @Override
+            public Host of(NodeSpec member) {
+                return hosts.of(member);
+            }
+
+            @Override
+            public void close() {
+                connections.close();
+            }
+        };
+    }
+
+    static ClusterHome home(Path home, ClusterSpec spec) {
+        return new ClusterHome(home.resolve(spec.name()));
+    }
+
+    static KnownCluster known(Path home, ClusterSpec spec) {
+        ClusterHome own = home(home, spec);
+        return new KnownCluster(ClusterDocument.parse(own.file(), SpecWriter.write(spec, "")), spec, own);
+    }
+
+    /** Members etcd1 to etcd3, their programs from this machine. */
+    static ClusterSpec spec(String name, TestHosts hosts) {
+        return spec(name, hosts, List.of("etcd1", "etcd2", "etcd3"));
+    }
+
+    static ClusterSpec spec(String name, TestHosts hosts, List<String> names) {
+        List<NodeSpec> members = names.stream()
+                .map(member -> NodeSpec.of(member, hosts.address(member)).withSsh(ssh("root", hosts.key(), hosts)))
+                .toList();
+        Path binaries = dev.quorate.testing.etcd.EtcdBinaries.etcd(dev.quorate.testing.etcd.EtcdBinaries.V3_5)
+                .getParent();
+        return ClusterSpec.of(name, members)
+                .withToken(name + "-token")
+                .withEtcd(EtcdSpec.DEFAULT.withSource(new EtcdSpec.Source.File(binaries)));
+    }
+
+    /** {@code spec} with etcd of {@code version}; as it is where this machine has none of it. */
+    static ClusterSpec running(String version, ClusterSpec spec) {
+        if (!dev.quorate.testing.etcd.EtcdBinaries.has(version)) {
+            return spec;
+        }
+        Path binaries = dev.quorate.testing.etcd.EtcdBinaries.etcd(version).getParent();
+        return spec.withEtcd(spec.etcd()
+                .withSource(new EtcdSpec.Source.File(binaries))
+                .withVersion(EtcdVersion.parse(version).orElseThrow()));
+    }
+
+    static SshSpec ssh(String user, Path key, TestHosts hosts) {
+        return new SshSpec(
+                Optional.of(user),
+                OptionalInt.empty(),
+                List.of(key),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(hosts.knownHosts()),
+                Optional.empty());
+    }
+}

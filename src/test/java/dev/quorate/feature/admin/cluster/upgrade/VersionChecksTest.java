@@ -1,0 +1,156 @@
+package dev.quorate.feature.admin.cluster.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
+import dev.quorate.adapter.etcd.EndpointStatus.Storage;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.feature.admin.cluster.upgrade.Rung.Direction;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.testing.FakeCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class VersionChecksTest {
+
+    private static final Set<String> BOTH = Set.of("1 etcd1", "2 etcd2");
+
+    @Test
+    void letsAClusterGoUpThatRunsARecentRelease() throws Exception {
+        assertThat(blockers(running("3.5.33"), up("3.6.16"))).isEmpty();
+    }
+
+    @Test
+    void refusesAStepOfTwoMinorVersions() throws Exception {
+        assertThat(blockers(running("3.5.33"), up("3.7.3")))
+                .containsExactly(
+                        "etcd1 runs 3.5.33, and etcd takes one minor version at a time",
+                        "etcd2 runs 3.5.33, and etcd takes one minor version at a time");
+    }
+
+    @Test
+    void refusesAStepFromAReleaseThatDoesNotSurviveIt() throws Exception {
+        assertThat(blockers(running("3.5.16"), up("3.6.16")))
+                .first()
+                .isEqualTo(
+                        "etcd1 runs 3.5.16, and the step to 3.6 needs 3.5.26: with earlier releases removed members can"
+                                + " come back (etcd#20967)");
+        assertThat(blockers(running("3.7.1"), down("3.6.16")))
+                .first()
+                .asString()
+                .contains("needs 3.7.2");
+    }
+
+    @Test
+    void warnsBeforeAStepFromAReleaseThatIsNotAdvised() throws Exception {
+        assertThat(findings(running("3.5.30"), up("3.6.16"), "3.5", same()))
+                .extracting(Finding::message)
+                .containsExactly(
+                        "3.5.32 is advised before the step to 3.6: earlier releases do not find data of the v2 API"
+                                + " in the log, with which 3.6 does not start (etcd#21849)");
+    }
+
+    @Test
+    void refusesMembersThatDisagreeAboutTheMemberList() throws Exception {
+        Map<String, Set<String>> lists = Map.of("etcd1", BOTH, "etcd2", Set.of("1 etcd1", "2 etcd2", "9 ghost"));
+
+        assertThat(findings(running("3.5.33"), up("3.6.16"), "3.5", lists))
+                .extracting(Finding::message)
+                .containsExactly("members disagree about the member list: etcd1 does not have 9 ghost");
+    }
+
+    @Test
+    void refusesAReleaseThatMustNotBeRun() throws Exception {
+        assertThat(blockers(running("3.5.33"), down("3.5.2")))
+                .hasSize(3)
+                .first()
+                .asString()
+                .startsWith("etcd 3.5.2 must");
+    }
+
+    @Test
+    void refusesToGoUpWhileTheClusterGoesDown() throws Exception {
+        FakeCluster cluster = running("3.6.16");
+        cluster.storing("http://e1", new Storage("3.6.0", 0, Optional.of(new DowngradeInfo(true, "3.5.0"))));
+
+        assertThat(blockers(cluster, up("3.7.3"))).containsExactly("the cluster is on its way down to 3.5.0");
+    }
+
+    @Test
+    void aSilentMemberStopsADowngradeThatTheClusterHasNotAgreedTo() throws Exception {
+        FakeCluster cluster = running("3.6.16").member(3, "etcd3", "http://e3");
+
+        assertThat(blockers(cluster, down("3.5.33"))).singleElement().asString().startsWith("etcd3 does not answer");
+        assertThat(blockers(cluster, up("3.7.3"))).isEmpty();
+    }
+
+    @Test
+    void noBinaryIsReplacedInADowngradeBeforeEveryStorageVersionHasMoved() throws Exception {
+        FakeCluster cluster = running("3.7.3")
+                .storing("http://e1", new Storage("3.6.0", 0, Optional.empty()))
+                .storing("http://e2", new Storage("3.7.0", 0, Optional.empty()));
+        ClusterState state = (ClusterState) ClusterProbe.look(cluster, Duration.ofSeconds(2));
+
+        assertThat(new EnableDowngrade(null, "3.6").judge(new RunningVersions(state, "3.6", same())))
+                .isEqualTo(StepState.needed("the data of etcd2 is not in the format of 3.6 yet"));
+    }
+
+    @Test
+    void aCancelledDowngradeIsEnabledAgainAlthoughTheVersionIsStillLowered() throws Exception {
+        Storage cancelled = new Storage("3.6.0", 0, Optional.of(new DowngradeInfo(false, "")));
+        FakeCluster cluster = running("3.7.3").storing("http://e1", cancelled).storing("http://e2", cancelled);
+        ClusterState state = (ClusterState) ClusterProbe.look(cluster, Duration.ofSeconds(2));
+
+        assertThat(new EnableDowngrade(null, "3.6").judge(new RunningVersions(state, "3.6", same())))
+                .isEqualTo(StepState.needed("no downgrade is enabled", List.of("downgrade enable 3.6")));
+    }
+
+    @Test
+    void membersGoBackTo34OnlyWhileTheUpgradeIsUnfinished() throws Exception {
+        assertThat(findings(running("3.5.33"), down("3.4.45"), "3.4", same())).isEmpty();
+        assertThat(findings(running("3.5.33"), down("3.4.45"), "3.5", same())).isNotEmpty();
+    }
+
+    private static FakeCluster running(String version) {
+        return new FakeCluster("http://e1", "http://e2")
+                .running(version)
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .answering("http://e1", 1, 1, 100)
+                .answering("http://e2", 2, 1, 100);
+    }
+
+    private static Rung up(String version) {
+        return new Rung(EtcdVersion.parse(version).orElseThrow(), Direction.UP);
+    }
+
+    private static Rung down(String version) {
+        return new Rung(EtcdVersion.parse(version).orElseThrow(), Direction.DOWN);
+    }
+
+    private static Map<String, Set<String>> same() {
+        return Map.of("etcd1", BOTH, "etcd2", BOTH);
+    }
+
+    private static List<String> blockers(FakeCluster cluster, Rung rung) throws InterruptedException {
+        return findings(cluster, rung, "3.9", same()).stream()
+                .filter(finding -> finding.severity() == Severity.BLOCKER)
+                .map(Finding::message)
+                .toList();
+    }
+
+    private static List<Finding> findings(
+            FakeCluster cluster, Rung rung, String version, Map<String, Set<String>> lists)
+            throws InterruptedException {
+        ClusterState state = (ClusterState) ClusterProbe.look(cluster, Duration.ofSeconds(2));
+        return VersionChecks.ALL.findings(new VersionChecks.Subject(new RunningVersions(state, version, lists), rung));
+    }
+}

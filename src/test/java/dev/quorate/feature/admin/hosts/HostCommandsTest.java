@@ -1,0 +1,98 @@
+package dev.quorate.feature.admin.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ssh.SshSettings;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.session.ContextStore;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.SessionResolver;
+import dev.quorate.session.Sessions;
+import dev.quorate.testing.Auditors;
+import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.FakeInvocation;
+import dev.quorate.testing.Lines;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HostCommandsTest {
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"facts", "logs"})
+    void logsInNowhereForMembersThatAreProcessesOfThisMachine(String word) throws Exception {
+        Path cluster = Files.createDirectories(directory.resolve("clusters/lab"));
+        Files.writeString(cluster.resolve("cluster.yaml"), """
+            name: lab
+            members: [{name: one, address: 127.0.0.1}]
+            service: {manager: process}
+            """);
+        FakeInvocation line = new FakeInvocation(Lines.bind(commands(), "host", word), OutputFormat.SIMPLE);
+
+        assertThatThrownBy(() -> line.command().handler().run(line))
+                .hasMessage("one of lab is a process on this machine, not a host")
+                .extracting("failure.hint")
+                .isEqualTo("its files are in %1$s, its log is %1$s/log".formatted(cluster.resolve("members/one")));
+    }
+
+    @Test
+    void aRollingCommandStopsAtTheFirstHostOnWhichItFails() {
+        FakeInvocation line = on("--rolling");
+
+        assertThatThrownBy(() ->
+                        exec(line, name -> new FakeHost(name).answering("cat f", name.equals("b") ? 3 : 0, "", "")))
+                .hasMessageContaining("status 3 on b");
+
+        assertThat(line.written()).isEqualTo("=== a\n=== b (status 3)\n");
+        assertThat(line.notes()).containsExactly("running on a", "running on b", "not run on c");
+    }
+
+    @Test
+    void showsHowAHostDiffersFromMostOthers() throws Exception {
+        FakeInvocation line = on("--diff");
+
+        exec(line, name -> new FakeHost(name).answering("cat f", name.equals("a") ? "same\nodd\n" : "same\nusual\n"));
+
+        assertThat(line.written()).isEqualTo("=== b,c: reference\n=== a\n- usual\n+ odd\n");
+    }
+
+    @Test
+    void anEmptyListOfHostsDoesNotMeanAll() {
+        assertThatThrownBy(() -> Lines.bind(commands(), "on", "", "reboot")).hasMessageContaining("a host has no name");
+    }
+
+    private FakeInvocation on(String flag) {
+        return new FakeInvocation(Lines.bind(commands(), "on", "a,b,c", flag, "cat", "f"), OutputFormat.SIMPLE);
+    }
+
+    private static void exec(FakeInvocation line, Function<String, Host> hosts) throws InterruptedException {
+        new Exec(host -> hosts.apply(host.name()), line)
+                .run(
+                        new HostCommandLine(List.of("cat", "f")),
+                        HostFlags.named(line).stream().map(SshSettings::of).toList());
+    }
+
+    private HostCommands commands() {
+        QuorateHome home = new QuorateHome(directory);
+        SessionResolver resolver = new SessionResolver(Map.of(), new ContextStore(home));
+        return new HostCommands(
+                home,
+                new Sessions(resolver.forOneLine()),
+                () -> {
+                    throw new AssertionError("nobody is to be logged in");
+                },
+                Auditors.in(directory),
+                Map.of());
+    }
+}

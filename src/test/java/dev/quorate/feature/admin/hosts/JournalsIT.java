@@ -1,0 +1,120 @@
+package dev.quorate.feature.admin.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.remote.ssh.SshHosts;
+import dev.quorate.adapter.remote.ssh.SshLimits;
+import dev.quorate.adapter.remote.ssh.SshQuestions;
+import dev.quorate.adapter.remote.ssh.SshSettings;
+import dev.quorate.adapter.remote.ssh.Sudo;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.testing.FakeInvocation;
+import dev.quorate.testing.Lines;
+import dev.quorate.testing.hosts.TestHosts;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The journals of real hosts, read by users who may and by users who may not. */
+@Timeout(60)
+class JournalsIT {
+
+    private static final String UNIT = "ssh";
+
+    private static TestHosts hosts;
+
+    @TempDir
+    private Path home;
+
+    private SshHosts connections;
+    private FakeInvocation line;
+
+    @BeforeAll
+    static void boot() {
+        hosts = TestHosts.up(2);
+    }
+
+    @BeforeEach
+    void prepare() {
+        connections = new SshHosts(SshQuestions.nobody(), Map.of("HOME", home.toString()), SshLimits.USUAL);
+        CommandSpec logs = CommandSpec.named("host logs", "Shows journals")
+                .group("Hosts")
+                .effect(Effect.READS)
+                .runs(_ -> {});
+        line = new FakeInvocation(Lines.bind(List.of(logs), List.of("host", "logs")), OutputFormat.SIMPLE);
+    }
+
+    @AfterEach
+    void disconnect() {
+        connections.close();
+    }
+
+    @Test
+    void aUserWhoMayNotReadTheJournalIsToldSo() {
+        assertThatThrownBy(() -> show(UNIT, host("etcd1", "ops"))).hasMessage("ops may not read the journal of etcd1");
+        assertThatThrownBy(() -> follow(host("etcd1", "ops"))).hasMessage("ops may not read the journal of etcd1");
+        assertThat(line.written()).isEmpty();
+    }
+
+    /** journalctl opens that file and is silent about all others. */
+    @Test
+    void evenIfHeHasEntriesOfHisOwn() {
+        hosts.run("etcd2", "su", "ops", "-s", "/bin/sh", "-c", "logger mine; sleep 0.2");
+
+        assertThatThrownBy(() -> show(UNIT, host("etcd2", "ops"))).hasMessage("ops may not read the journal of etcd2");
+    }
+
+    @Test
+    void oneAmongSeveralHostsFailsTheLineAfterTheOthersAreShown() {
+        assertThatThrownBy(() -> show(UNIT, host("etcd1", "root"), host("etcd2", "ops")))
+                .hasMessage("ops may not read the journal of etcd2");
+        assertThat(line.written()).contains("etcd1").doesNotContain("etcd2");
+    }
+
+    @Test
+    void sudoShowsIt() throws Exception {
+        show(UNIT, host("etcd1", "deploy").withSudo(Sudo.AUTO));
+
+        assertThat(line.written()).contains("etcd1");
+        assertThat(line.notes()).isEmpty();
+    }
+
+    @Test
+    void noEntriesAreSaidToBeNone() throws Exception {
+        show("no-such-unit", host("etcd1", "root"));
+
+        assertThat(line.notes())
+                .containsExactly(
+                        "etcd1: the journal has no entries of no-such-unit, and systemd does not know that unit");
+    }
+
+    private void show(String unit, SshSettings... from) throws InterruptedException {
+        Journals journals = journals(from);
+        journals.show(new Journals.Request(unit, 2, Optional.empty(), false), 2, journals::plain);
+    }
+
+    private void follow(SshSettings... from) throws InterruptedException {
+        journals(from).follow(new Journals.Request(UNIT, 2, Optional.empty(), true), 2);
+    }
+
+    private Journals journals(SshSettings... from) {
+        return new Journals(connections, line, List.of(from));
+    }
+
+    private static SshSettings host(String name, String user) {
+        return SshSettings.of(user + "@" + hosts.address(name))
+                .named(name)
+                .withIdentities(List.of(hosts.key()))
+                .withKnownHosts(Optional.of(hosts.knownHosts()));
+    }
+}

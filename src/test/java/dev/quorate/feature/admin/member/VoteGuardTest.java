@@ -1,0 +1,194 @@
+package dev.quorate.feature.admin.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.PeerUrls;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.session.Connections;
+import dev.quorate.session.ContextStore;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.SessionResolver;
+import dev.quorate.session.Sessions;
+import dev.quorate.testing.FakeCluster;
+import dev.quorate.testing.FakeInvocation;
+import dev.quorate.testing.Lines;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class VoteGuardTest {
+
+    private static final PeerUrls ELSEWHERE = PeerUrls.parse("http://elsewhere:2380");
+
+    @TempDir
+    Path home;
+
+    private FakeCluster cluster = new FakeCluster("m1")
+            .member(1, "etcd1", "m1")
+            .member(2, "etcd2", "m2")
+            .member(3, "etcd3", "m3")
+            .learner(4, "etcd4", "m4")
+            .answering("m1", 1, 1, 9)
+            .answering("m2", 2, 1, 9);
+
+    @Test
+    void asksForTheNameOfAMemberThatIsToLeave() throws Exception {
+        FakeInvocation line = line().atTerminal().typing("etcd2");
+
+        guard().beforeRemoving(line, 2);
+
+        assertThat(line.notes())
+                .containsExactly("etcd2 leaves the cluster for good; votes now: 2 of 3 healthy, 2 needed, 0 may fail;"
+                        + " then: 1 of 2 healthy, 2 needed, NO QUORUM");
+    }
+
+    @Test
+    void aRemovalIsSentToAMemberThatStays() throws Exception {
+        cluster = new FakeCluster("m1", "m2")
+                .member(1, "etcd1", "m1")
+                .member(2, "etcd2", "m2")
+                .answering("m1", 1, 1, 9)
+                .answering("m2", 2, 1, 9);
+
+        assertThat(guard().beforeRemoving(line(), 1).endpoints()).containsExactly(new Endpoint("m2"));
+        assertThat(guard().beforeRemoving(line(), 2).endpoints()).containsExactly(new Endpoint("m1"));
+    }
+
+    @Test
+    void aPromotionIsSentToTheLeader() throws Exception {
+        cluster.answering("m1", 1, 2, 9).answering("m2", 2, 2, 9);
+
+        assertThat(guard().forPromotion(line().atTerminal()).endpoints()).containsExactly(new Endpoint("m2"));
+    }
+
+    @Test
+    void refusesToRemoveTheOnlyVoterWithoutAsking() {
+        cluster = new FakeCluster("m1")
+                .member(1, "etcd1", "m1")
+                .learner(2, "etcd2", "m2")
+                .answering("m1", 1, 1, 9);
+
+        assertThatThrownBy(() -> guard().beforeRemoving(line().atTerminal(), 1))
+                .hasMessage("etcd1 is the only voting member; nothing was sent");
+    }
+
+    @Test
+    void changesNothingUnlessTheNameIsTyped() {
+        FakeInvocation line = line().atTerminal().typing("yes");
+
+        assertThatThrownBy(() -> guard().beforeRemoving(line, 2)).hasMessage("nothing was changed");
+    }
+
+    @Test
+    void showsThatADeadMemberCanLeave() throws Exception {
+        FakeInvocation line = line().atTerminal().typing("etcd3");
+
+        guard().beforeRemoving(line, 3);
+
+        assertThat(line.notes().getFirst()).endsWith("then: 2 of 2 healthy, 2 needed, 0 may fail");
+    }
+
+    @Test
+    void showsThatALearnerCostsNoVote() throws Exception {
+        FakeInvocation line = line().atTerminal().typing("etcd4");
+
+        guard().beforeRemoving(line, 4);
+
+        assertThat(line.notes().getFirst()).endsWith("then: 2 of 3 healthy, 2 needed, 0 may fail");
+    }
+
+    @Test
+    void asksBeforeAnAddedVoterHaltsTheCluster() {
+        FakeInvocation line = line().atTerminal().typing("no");
+
+        assertThatThrownBy(() -> guard().beforeAdding(line, "etcd5", false, ELSEWHERE))
+                .hasMessage("nothing was changed");
+        assertThat(line.notes().getFirst()).contains("then: 2 of 4 healthy, 3 needed, NO QUORUM");
+    }
+
+    @Test
+    void letsALearnerIn() {
+        FakeInvocation line = line().atTerminal();
+
+        assertThatCode(() -> guard().beforeAdding(line, "etcd5", true, ELSEWHERE))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void refusesToChangeTheUrlsOfALearnerWhereEtcdWouldMakeItAVoterAlsoInAScript() {
+        assertThatThrownBy(() -> guard().beforeUpdating(line(), 4, ELSEWHERE))
+                .hasMessage(
+                        "etcd4 is a learner, and this etcd would make it a voter with its URLs changed (fixed in 3.5.31"
+                                + " and 3.6.12); nothing was sent");
+    }
+
+    @Test
+    void waitsForTheVersionOfMembersThatAreBusy() {
+        cluster.slow("m1", Duration.ofMillis(1200)).slow("m2", Duration.ofMillis(1200));
+
+        assertThatThrownBy(() -> guard().beforeUpdating(line(), 4, ELSEWHERE))
+                .hasMessageContaining("this etcd would make it a voter with its URLs changed");
+    }
+
+    @Test
+    void asksForTheNameOfAMemberWhoseUrlsChange() throws Exception {
+        FakeInvocation line = line().atTerminal().typing("etcd2");
+
+        guard().beforeUpdating(line, 2, ELSEWHERE);
+
+        assertThat(line.notes())
+                .containsExactly(
+                        "the others will connect to etcd2 at http://elsewhere:2380; votes now: 2 of 3 healthy, 2"
+                                + " needed, 0 may fail; until it answers there: 1 of 3 healthy, 2 needed, NO"
+                                + " QUORUM");
+    }
+
+    @Test
+    void leavesUrlsAloneUnlessTheNameIsTyped() {
+        FakeInvocation line = line().atTerminal().typing("y");
+
+        assertThatThrownBy(() -> guard().beforeUpdating(line, 2, ELSEWHERE)).hasMessage("nothing was changed");
+    }
+
+    @Test
+    void refusesThePeerUrlOfAnotherMemberHoweverItIsWritten() {
+        PeerUrls taken = PeerUrls.parse("https://PEER1:2380");
+
+        assertThatThrownBy(() -> guard().beforeUpdating(line(), 2, taken))
+                .hasMessage("https://PEER1:2380 is already the peer URL of etcd1; nothing was sent");
+        assertThatThrownBy(() -> guard().beforeAdding(line(), "etcd5", true, taken))
+                .hasMessage("https://PEER1:2380 is already the peer URL of etcd1; nothing was sent");
+    }
+
+    @Test
+    void aMemberMayKeepItsOwnUrlUnasked() {
+        PeerUrls own = PeerUrls.parse("http://peer2:2380");
+
+        assertThatCode(() -> guard().beforeUpdating(line().atTerminal(), 2, own))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void doesNotAskAScript() {
+        assertThatCode(() -> guard().beforeRemoving(line(), 2)).doesNotThrowAnyException();
+    }
+
+    private FakeInvocation line() {
+        LeaderCommands any = new LeaderCommands(connections());
+        return new FakeInvocation(Lines.bind(any, "move-leader", "etcd1"), OutputFormat.SIMPLE);
+    }
+
+    private VoteGuard guard() {
+        return new VoteGuard(connections());
+    }
+
+    private Connections connections() {
+        SessionResolver resolver = new SessionResolver(Map.of(), new ContextStore(new QuorateHome(home)));
+        return new Connections(new Sessions(resolver.forOneLine()), settings -> cluster);
+    }
+}

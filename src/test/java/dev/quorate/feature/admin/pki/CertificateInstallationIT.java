@@ -1,0 +1,183 @@
+package dev.quorate.feature.admin.pki;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.FileNames;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.JoinedMembers;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.feature.admin.pki.RotateAuthority.Phase;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.model.pki.ClientBundle;
+import dev.quorate.model.pki.Exports;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.pki.StoreRenewals;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.etcd.SteadyWriter;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Renewed certificates and new authorities on a real cluster of three, while a client writes. */
+@Timeout(180)
+class CertificateInstallationIT {
+
+    private static final Clock CLOCK = Clock.systemUTC();
+
+    @TempDir
+    private static Path directory;
+
+    private static LocalCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = LocalCluster.of(directory, 3);
+        cluster.up();
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void renewedCertificatesAreShownWithoutARestart() throws Exception {
+        Map<String, Long> before = processes();
+        PkiStore store = store();
+        new StoreRenewals(store).renew(store.authority(PkiStore.NO_PASSPHRASE), store.certificates(), false);
+
+        run(new InstallCertificates(RestartRules.USUAL, Optional.empty()));
+
+        assertThat(processes()).isEqualTo(before);
+        assertThat(cluster.up().changes()).isZero();
+    }
+
+    @Test
+    void aNewAuthorityRefusesNobodyAndLosesNoAcknowledgedWrite() throws Exception {
+        Certificate old = store().authorityCertificate();
+        Path bundle = directory.resolve("kubeadm");
+        new Exports(store()).kubeadm(store().require("client"), bundle);
+        new ClientBundle(ClientBundle.Format.KUBEADM, "client", bundle).recordIn(store());
+
+        try (SteadyWriter writer = writer("both-")) {
+            run(rotate(Phase.TRUST_BOTH));
+            assertThat(PemFiles.certificates(bundle.resolve("etcd/ca.crt")))
+                    .hasSize(2)
+                    .contains(old);
+            run(rotate(Phase.ISSUE));
+            assertThat(bundle.resolve("apiserver-etcd-client.crt"))
+                    .hasSameTextualContentAs(store().require("client").certificateFile());
+            assertThat(cluster.missing(writer.end())).isEmpty();
+            assertThat(writer.longestGap()).isLessThan(Duration.ofSeconds(8));
+        }
+        try (SteadyWriter writer = writer("new-")) {
+            run(rotate(Phase.DROP_OLD));
+            assertThat(cluster.missing(writer.end())).isNotNull().isEmpty();
+        }
+
+        assertThat(store().authorityChain().certificates()).hasSize(1).doesNotContain(old);
+        assertThat(bundle.resolve("etcd/ca.crt")).hasSameTextualContentAs(store().authorityFile());
+        assertThat(store().directory().resolve("next")).doesNotExist();
+        assertThat(cluster.up().changes()).isZero();
+    }
+
+    @Test
+    void anExpiredAuthorityIsReplacedThoughNoMemberAnswers() throws Exception {
+        expire();
+
+        run(new ReplaceExpiredAuthority(CLOCK, PkiStore.NO_PASSPHRASE));
+
+        assertThat(cluster.state().votes().healthy()).isEqualTo(3);
+        assertThat(cluster.up().changes()).isZero();
+    }
+
+    @Test
+    void refusesCertificatesOfAnAuthorityThatMembersDoNotTrust(@TempDir Path elsewhere) throws Exception {
+        KnownCluster known = cluster.known();
+        KnownCluster other = new KnownCluster(known.document(), known.spec(), new ClusterHome(elsewhere));
+        JoinedMembers.keep(other.home(), other.spec());
+        PkiStore store = other.pki(CLOCK);
+        store.issue(
+                store.ensureAuthority(other.spec().certificates().authority().request()),
+                new ClusterCertificates(other.spec()).plan().requests());
+
+        for (ClusterOperation operation : List.of(
+                new InstallCertificates(RestartRules.USUAL, Optional.empty()),
+                rotate(Phase.TRUST_BOTH),
+                new ClusterUp(PlanOptions.NONE))) {
+            assertThatThrownBy(() -> cluster.operations().change(other, operation, PlanListener.NONE))
+                    .hasMessageContaining("is not the one in use on etcd1, etcd2, etcd3");
+        }
+
+        assertThat(cluster.up().changes()).isZero();
+    }
+
+    /** Gives the members certificates of an authority whose time was over long ago, and restarts them. */
+    private static void expire() throws InterruptedException {
+        Clock past = Clock.offset(CLOCK, Duration.ofDays(-20_000));
+        KnownCluster known = cluster.known();
+        PkiStore store = known.pki(past);
+        store.createAuthority(known.spec().certificates().authority().request(), FileNames.crt("ca"), Optional.empty());
+        store.issue(
+                store.authority(PkiStore.NO_PASSPHRASE),
+                new ClusterCertificates(known.spec()).plan().requests());
+        for (NodeSpec member : known.spec().members()) {
+            cluster.install(member);
+            cluster.host(member.name())
+                    .services()
+                    .restart(known.spec().service().unit());
+        }
+    }
+
+    private static ClusterOperation rotate(Phase phase) {
+        return new RotateAuthority(phase, RestartRules.USUAL, PkiStore.NO_PASSPHRASE);
+    }
+
+    private static void run(ClusterOperation operation) {
+        KnownCluster known = cluster.known();
+        operation.begin(known);
+        cluster.operations().change(known, operation, PlanListener.NONE).requireClear();
+    }
+
+    private static PkiStore store() {
+        return cluster.known().pki(CLOCK);
+    }
+
+    private static SteadyWriter writer(String prefix) throws InterruptedException {
+        return new SteadyWriter(new GrpcClients(), cluster.settings(), prefix);
+    }
+
+    private static Map<String, Long> processes() throws InterruptedException {
+        Map<String, Long> processes = new LinkedHashMap<>();
+        for (NodeSpec member : cluster.known().spec().members()) {
+            processes.put(
+                    member.name(),
+                    cluster.host(member.name())
+                            .services()
+                            .status(cluster.known().spec().service().unit())
+                            .process()
+                            .orElseThrow()
+                            .pid());
+        }
+        return processes;
+    }
+}

@@ -1,0 +1,180 @@
+package dev.quorate.feature.admin.space;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.Program.Result;
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.testing.PlanHashes;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import dev.quorate.testing.etcd.SteadyWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A database that is full, and the way out of it, as an operator goes it. */
+class SpaceIT {
+
+    private static final String QUOTA = "--quota-backend-bytes=4194304";
+
+    @TempDir
+    Path home;
+
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_7})
+    void leadsOutOfAFullDatabaseInOnePlan(String version) throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(version).with(QUOTA).start()) {
+            fill(etcd);
+            assertThat(run(etcd, "status").output())
+                    .contains(" % full (", " of 4.2 MB at etcd1)", "writes are refused: run space recover");
+            assertThat(run(etcd, "space").output())
+                    .contains("writes are refused: run space recover", "  /k ", " in 1 key", " times");
+
+            Result shown = run(etcd, "space", "recover", "--dry-run");
+            assertThat(shown.output())
+                    .contains("save snapshot", "compaction ", "defragment on etcd1", "raised by etcd1", "5 to do");
+            assertThat(run(etcd, "put", "a", "b").status()).isNotZero();
+
+            String hash = PlanHashes.in(shown.output());
+            assertThat(run(etcd, "space", "recover", "--keep=2", "--yes", "--approve", hash)
+                            .error())
+                    .anyMatch(line -> line.contains("not the approved one"));
+            assertThat(run(etcd, "defrag", "--approve", hash).error())
+                    .anyMatch(line -> line.contains("no plan to approve without --rolling"));
+            assertThat(run(etcd, "del", "/k").output()).as("a new revision").isEqualTo("1\n");
+
+            Result recovered = run(etcd, "space", "recover", "--approve", hash);
+            assertThat(recovered.status()).as(recovered.error().toString()).isZero();
+            assertThat(recovered.error().getLast())
+                    .startsWith("old values took ")
+                    .contains("auto-compaction-retention");
+            assertThat(run(etcd, "put", "a", "b").output()).isEqualTo("OK\n");
+            assertThat(snapshots()).hasSize(1);
+            assertThat(run(etcd, "space", "recover", "--yes").error())
+                    .containsExactly("nothing to recover: NOSPACE is not raised, and no database is nearly full");
+        }
+    }
+
+    @Test
+    void leadsOutOfAFullDatabaseStepByStep() {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).with(QUOTA).start()) {
+            fill(etcd);
+
+            String newest = run(etcd, "compaction").error().stream()
+                    .filter(line -> line.contains("the newest is "))
+                    .findFirst()
+                    .orElseThrow()
+                    .replaceFirst(".*the newest is (\\d+): compaction \\1 .*", "$1");
+            assertThat(run(etcd, "compaction", newest, "--physical").status()).isZero();
+            assertThat(run(etcd, "defrag", "--cluster", "--dry-run").error())
+                    .singleElement()
+                    .asString()
+                    .matches("http://127\\.0\\.0\\.1:\\d+ would be defragmented: \\d\\.\\d MB, of which .+ are free");
+            assertThat(run(etcd, "defrag", "--cluster").status()).isZero();
+
+            Result disarmed = run(etcd, "alarm", "disarm");
+            assertThat(disarmed.output()).matches("memberID:\\d+ alarm:NOSPACE \n");
+            assertThat(disarmed.error())
+                    .singleElement()
+                    .asString()
+                    .matches("disarmed NOSPACE of etcd1 \\([0-9a-f]+\\)");
+            assertThat(run(etcd, "alarm", "disarm").error()).containsExactly("no alarm was raised");
+            assertThat(run(etcd, "put", "a", "b").output()).isEqualTo("OK\n");
+
+            fillWithKeys(etcd);
+            assertThat(run(etcd, "space", "recover", "--yes", "--no-snapshot").error())
+                    .last()
+                    .asString()
+                    .endsWith("it will soon be full again unless keys are deleted or quota-backend-bytes is raised on"
+                            + " every member");
+        }
+    }
+
+    /** First a cluster that becomes full and is recovered, then one that is only defragmented: a client writes all the time. */
+    @Test
+    void losesNoAcknowledgedWriteMeanwhile() throws Exception {
+        try (EtcdCluster etcd =
+                        EtcdCluster.of(EtcdBinaries.V3_5).members(3).with(QUOTA).start();
+                EtcdClient client = new GrpcClients().connect(etcd.settings())) {
+            List<String> written = new ArrayList<>();
+            try (SteadyWriter writer = SteadyWriter.impatient(new GrpcClients(), etcd.settings(), "steady/1/")) {
+                fill(etcd);
+                Result recovered = run(etcd, "space", "recover", "--yes");
+                assertThat(recovered.status()).as(recovered.error().toString()).isZero();
+                written.addAll(writer.end());
+            }
+            try (SteadyWriter writer = SteadyWriter.impatient(new GrpcClients(), etcd.settings(), "steady/2/")) {
+                Result defragmented = run(etcd, "defrag", "--when", "fragmented >= 0%", "--yes");
+                assertThat(defragmented.error())
+                        .anyMatch(line -> line.startsWith("defrag --rolling: done, 3 steps made changes"));
+                written.addAll(writer.end());
+                assertThat(writer.longestGap()).isLessThan(Duration.ofSeconds(2));
+            }
+            assertThat(client.keys()
+                            .range(RangeRequest.of(KeyRange.prefix(Bytes.of("steady/")))
+                                    .withKeysOnly(true))
+                            .keyValues())
+                    .extracting(found -> found.key().text())
+                    .containsAll(written)
+                    .anyMatch(key -> key.startsWith("steady/2/"));
+        }
+    }
+
+    @Test
+    void takesTheQuotaFromTheAnswerWhereItIsThere() {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_7).with(QUOTA).start();
+                EtcdClient client = new GrpcClients().connect(etcd.settings())) {
+            assertThat(client.maintenance().status(etcd.endpoints().getFirst()).dbSizeQuota())
+                    .isEqualTo(4_194_304);
+        }
+    }
+
+    private List<Path> snapshots() throws IOException {
+        try (Stream<Path> files = Files.walk(home)) {
+            return files.filter(file -> file.toString().endsWith(".db")).toList();
+        }
+    }
+
+    /** With old values of one key. */
+    private void fill(EtcdCluster etcd) {
+        fill(etcd, number -> "/k", 400_000);
+    }
+
+    /** With small values: large ones leave so many free pages that the database can be full when keys take half of it. */
+    private void fillWithKeys(EtcdCluster etcd) {
+        fill(etcd, number -> "/k" + number, 100_000);
+    }
+
+    private void fill(EtcdCluster etcd, IntFunction<String> key, int size) {
+        String value = "x".repeat(size);
+        for (int i = 0; i < 80; i++) {
+            Result put = run(etcd, "put", key.apply(i), value);
+            if (put.status() != 0) {
+                assertThat(put.error().getFirst()).contains("database space exceeded");
+                return;
+            }
+        }
+        throw new AssertionError("the quota was never reached");
+    }
+
+    private Result run(EtcdCluster etcd, String... words) {
+        List<String> line = new ArrayList<>(List.of(words));
+        line.addAll(etcd.etcdctlFlags());
+        line.addAll(List.of("--dial-timeout=20s", "--command-timeout=60s"));
+        return new Program(home).run(line.toArray(String[]::new));
+    }
+}

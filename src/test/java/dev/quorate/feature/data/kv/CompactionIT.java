@@ -1,0 +1,110 @@
+package dev.quorate.feature.data.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.session.Connections;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.session.Session;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.SizeLog;
+import dev.quorate.session.undo.UndoJournal;
+import dev.quorate.testing.FakeInvocation;
+import dev.quorate.testing.Lines;
+import dev.quorate.testing.MovableClock;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CompactionIT {
+
+    private static final Bytes KEY = Bytes.of("/k");
+
+    @TempDir
+    private Path home;
+
+    private final MovableClock clock = new MovableClock(Instant.parse("2026-12-01T10:00:00Z"));
+
+    @Test
+    void keepsSoManyRevisionsOrSoMuchTime() throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
+            Sessions sessions = new Sessions(new Session(Optional.empty(), etcd.settings(), Session.Options.DEFAULT));
+            SizeLog sizes = new SizeLog(new QuorateHome(home), clock);
+            try (Connections connections = new Connections(sessions, new GrpcClients())) {
+                EtcdClient client = connections.client();
+                KvCommands commands = new KvCommands(
+                        connections,
+                        sessions,
+                        sizes,
+                        new UndoJournal(new QuorateHome(home), sessions, Clock.systemUTC()));
+                long first = put(client, 20);
+
+                assertThat(run(commands, "compaction", "--keep", "5").written())
+                        .isEqualTo("compacted revision %d\n".formatted(first + 15));
+                assertThat(readable(client, first + 15)).isTrue();
+                assertThat(readable(client, first + 14)).isFalse();
+                assertThat(run(commands, "compaction", "--keep", "5").notes())
+                        .containsExactly(
+                                "nothing to compact: revision " + (first + 15) + " is the oldest already, or gone");
+                assertThat(run(commands, "compaction", "--keep", "5000").notes())
+                        .containsExactly("nothing to compact: there are not so many revisions yet");
+
+                assertThatThrownBy(() -> run(commands, "compaction", "--older", "1h"))
+                        .hasMessage(
+                                "it is not known which revision was the newest 1h ago: etcd does not record times, and"
+                                        + " no console has noted any of this cluster yet");
+                sizes.add((ClusterState) ClusterProbe.look(client, Duration.ofSeconds(5)));
+                long noted = put(client, 20) - 1;
+                clock.advance(Duration.ofMinutes(59));
+                assertThatThrownBy(() -> run(commands, "compaction", "--older", "1h"))
+                        .hasMessageContaining("notes of this cluster begin at 2026-12-01T10:00:00Z");
+                clock.advance(Duration.ofMinutes(1));
+                assertThat(run(commands, "compaction", "--older", "1h").written())
+                        .isEqualTo("compacted revision %d\n".formatted(noted));
+            }
+        }
+    }
+
+    /** @return the revision of the first */
+    private static long put(EtcdClient client, int count) {
+        long last = 0;
+        for (int i = 0; i < count; i++) {
+            last = client.keys()
+                    .put(PutRequest.of(KEY, Bytes.of("v" + i)))
+                    .header()
+                    .revision();
+        }
+        return last - count + 1;
+    }
+
+    private static boolean readable(EtcdClient client, long revision) {
+        try {
+            client.keys().range(RangeRequest.of(KeyRange.single(KEY)).withRevision(revision));
+            return true;
+        } catch (OperatorException e) {
+            return false;
+        }
+    }
+
+    private static FakeInvocation run(KvCommands commands, String... words) throws Exception {
+        FakeInvocation line = new FakeInvocation(Lines.bind(commands, words), OutputFormat.SIMPLE);
+        line.command().handler().run(line);
+        return line;
+    }
+}

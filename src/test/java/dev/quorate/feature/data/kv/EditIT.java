@@ -1,0 +1,150 @@
+package dev.quorate.feature.data.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.Program.Result;
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code edit} and {@code tree} on a real member. Editors are commands that change the file by themselves. */
+class EditIT {
+
+    private static EtcdCluster etcd;
+
+    @TempDir
+    private Path home;
+
+    @BeforeAll
+    static void start() {
+        etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
+    }
+
+    @AfterAll
+    static void stop() {
+        etcd.close();
+    }
+
+    private Result run(String editor, String... words) {
+        List<String> line = new ArrayList<>(List.of(words));
+        line.addAll(etcd.etcdctlFlags());
+        return new Program(home).with("EDITOR", editor).run(line.toArray(String[]::new));
+    }
+
+    private static void put(EtcdClient client, String key, String value) {
+        client.keys().put(PutRequest.of(Bytes.of(key), Bytes.of(value)));
+    }
+
+    private String value(String key) {
+        return run("", "get", key, "--print-value-only").output();
+    }
+
+    @Test
+    void writesWhatTheEditorChangedAndCanUndoIt() throws Exception {
+        Path seen = home.resolve("seen");
+        run("", "put", "/edit/app.yaml", "limit: 1");
+
+        Result edited = run(
+                "f() { stat -c '%a %n' \"$1\" > " + seen + "; sed -i 's/1/2/' \"$1\"; echo >> \"$1\"; }; f",
+                "edit",
+                "/edit/app.yaml");
+
+        assertThat(edited.error()).containsExactly("wrote /edit/app.yaml");
+        assertThat(value("/edit/app.yaml")).isEqualTo("limit: 2\n");
+        String[] file = Files.readString(seen).strip().split(" ");
+        assertThat(file[0]).isEqualTo("600");
+        assertThat(file[1]).endsWith("value.yaml");
+        assertThat(Path.of(file[1]).getParent()).doesNotExist();
+
+        run("", "kv", "revert", "--last", "--yes");
+        assertThat(value("/edit/app.yaml")).isEqualTo("limit: 1\n");
+    }
+
+    @Test
+    void writesNothingIfTheValueIsUnchangedOrTheEditorFails() {
+        run("", "put", "/edit/same", "1");
+
+        assertThat(run("true", "edit", "/edit/same").error()).containsExactly("unchanged, nothing was written");
+        assertThat(run("false", "edit", "/edit/same").error().getFirst()).contains("the editor \"false\" failed");
+        assertThat(run("sed -i s/1/2/", "edit", "/edit/same", "--dry-run").error())
+                .containsExactly("dry run: edit was not run");
+        assertThat(run("", "get", "/edit/same", "-w", "fields").output()).contains("\"Version\" : 1");
+    }
+
+    @Test
+    void keepsTheTextIfSomebodyElseChangedTheKey() throws Exception {
+        run("", "put", "/edit/shared", "1");
+        String other = "%s --endpoints=%s put /edit/shared theirs >&2; sed -i s/1/mine/"
+                .formatted(
+                        EtcdBinaries.etcdctl(EtcdBinaries.V3_5),
+                        etcd.endpoints().getFirst().text());
+
+        Result edited = run(other, "edit", "/edit/shared");
+
+        assertThat(edited.status()).isNotZero();
+        assertThat(edited.error().getFirst()).contains("was changed by somebody else meanwhile; nothing was written");
+        assertThat(value("/edit/shared")).isEqualTo("theirs\n");
+        Path kept = Path.of(edited.error().getLast().replaceAll(".*your text is in (.*); edit.*", "$1"));
+        assertThat(kept).hasContent("mine");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(kept.getParent())))
+                .isEqualTo("rwx------");
+        Files.delete(kept);
+        Files.delete(kept.getParent());
+    }
+
+    @Test
+    void keepsTheTextIfTheEditorFailsAfterItWasSaved() throws Exception {
+        run("", "put", "/edit/crash", "1");
+
+        Result edited = run("f() { printf mine > \"$1\"; false; }; f", "edit", "/edit/crash");
+
+        assertThat(value("/edit/crash")).isEqualTo("1\n");
+        Path kept = Path.of(edited.error().getLast().replaceAll(".*your text is in (.*); edit.*", "$1"));
+        assertThat(kept).hasContent("mine");
+        Files.delete(kept);
+        Files.delete(kept.getParent());
+    }
+
+    @Test
+    void createsAKeyAndRefusesBinaryValues() {
+        assertThat(run("f() { printf new > \"$1\"; }; f", "edit", "/edit/new").status())
+                .isZero();
+        assertThat(value("/edit/new")).isEqualTo("new\n");
+
+        run("", "put", "/edit/binary", "a\u0001b");
+        assertThat(run("true", "edit", "/edit/binary").error().getFirst()).contains("is not text");
+    }
+
+    @Test
+    void showsKeysAsATreeAndOpensTheLargestPrefixFirst() {
+        try (EtcdClient client = new GrpcClients().connect(etcd.settings())) {
+            for (int each = 10; each < 30; each++) {
+                put(client, "/tree/pods/a/" + each, "x".repeat(1000));
+                put(client, "/tree/events/" + each, "y");
+            }
+            put(client, "/tree/one", "z");
+            put(client, "/tree/events/", "");
+        }
+
+        String all = run("", "tree", "/tree/").output();
+        assertThat(all.lines().map(line -> line.replaceAll(", [^,]* k?B$", "")))
+                .containsExactly("/tree/, 42", "  events/, 21", "  one, 1", "  pods/, 20", "    a/, 20");
+        assertThat(run("", "tree", "/tree/", "--depth", "1").output())
+                .contains("pods/")
+                .doesNotContain("a/");
+        assertThat(run("", "tree", "/none").output()).startsWith("/none, 0");
+    }
+}

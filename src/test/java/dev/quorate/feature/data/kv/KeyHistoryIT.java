@@ -1,0 +1,330 @@
+package dev.quorate.feature.data.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.Program.Result;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.kernel.output.RawText;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code kv ...} and the way back from what was typed, on a real member. */
+class KeyHistoryIT {
+
+    private static EtcdCluster etcd;
+
+    @TempDir
+    private Path home;
+
+    @BeforeAll
+    static void start() {
+        etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
+    }
+
+    @AfterAll
+    static void stop() {
+        etcd.close();
+    }
+
+    @Test
+    void undoesTheLastWriteAndTakesThatBackToo() {
+        run("put", "/undo/a", "1");
+        run("put", "/undo/b", "2");
+        run("del", "/undo/", "--prefix");
+
+        Result undone = run("kv", "revert", "--last", "--yes");
+
+        assertThat(undone.error()).containsExactly("+ /undo/a = 1", "+ /undo/b = 2");
+        assertThat(undone.output()).isEqualTo("2 keys changed\n");
+        assertThat(values("/undo/")).isEqualTo("1\n2\n");
+        assertThat(run("kv", "revert", "--last", "--yes").output()).isEqualTo("2 keys changed\n");
+        assertThat(values("/undo/")).isEmpty();
+    }
+
+    @Test
+    void undoesATransactionWithDeletionsThatOverlap() {
+        run("put", "/txn/a", "1");
+        run("put", "/txn/b/c", "2");
+        run("put", "/txn/b/d", "3");
+        run(
+                "txn",
+                "--then=put /txn/a changed",
+                "--then=del /txn/b/ --prefix",
+                "--then=del /txn/b/c /txn/c --range",
+                "--then=del /none",
+                "--yes");
+
+        Result undone = run("kv", "revert", "--last", "--yes");
+
+        assertThat(undone.output()).isEqualTo("3 keys changed\n");
+        assertThat(values("/txn/")).isEqualTo("1\n2\n3\n");
+    }
+
+    @Test
+    void leavesAloneWhatSomebodyElseChangedSince() {
+        for (int each = 100; each < 350; each++) {
+            run("put", "/shared/" + each, "mine");
+        }
+        run("del", "/shared/", "--prefix");
+        other("put", "/shared/123", "theirs");
+
+        Result undone = run("kv", "revert", "--last", "--yes");
+
+        assertThat(undone.output()).isEqualTo("249 keys changed\n");
+        assertThat(undone.status()).isEqualTo(1);
+        assertThat(undone.error().toString())
+                .contains("... and 240 keys more")
+                .contains("left alone, as somebody changed them meanwhile: /shared/123");
+        assertThat(values("/shared/").lines().distinct()).containsExactly("mine", "theirs");
+    }
+
+    @Test
+    void goesBackToARevisionWithKeysAndValuesThatAreNoText() {
+        String key = RawText.of(new byte[] {'/', 'b', 'y', 't', 'e', 's', '/', (byte) 0xff, 0});
+        String value = RawText.of(new byte[] {0, 1, (byte) 0xfe});
+        long revision = revisionOf(run("put", key, value, "-w", "json"));
+        run("put", key, "text");
+        run("put", "/bytes/new", "later");
+        String rev = "--rev=" + revision;
+
+        Result dry = run("kv", "revert", "/bytes/", "--prefix", rev, "--dry-run");
+        Result unasked = run("kv", "revert", "/bytes/", "--prefix", rev);
+        Result diff = run("kv", "diff", rev, "/bytes/");
+        Result done = run("kv", "revert", "/bytes/", "--prefix", rev, "--yes");
+
+        assertThat(dry.error()).last().isEqualTo("1 key would be written, 1 deleted");
+        assertThat(unasked.status()).isEqualTo(3);
+        assertThat(diff.output()).hasLineCount(3).startsWith("+ /bytes/new = later\n");
+        assertThat(done.output()).isEqualTo("2 keys changed\n");
+        assertThat(run("kv", "diff", rev, "/bytes/").output()).isEmpty();
+    }
+
+    @Test
+    void comparesTwoRevisionsThatFollowOneFlag() {
+        String first = Long.toString(revisionOf(run("put", "/pair/a", "1", "-w", "json")));
+        String second = Long.toString(revisionOf(run("put", "/pair/a", "2", "-w", "json")));
+        run("put", "/pair/a", "3");
+
+        assertThat(run("kv", "diff", "--rev", first, second, "/pair/").output())
+                .isEqualTo("- /pair/a = 1\n+ /pair/a = 2\n");
+        assertThat(run("kv", "diff", "--rev", first, "/other/", "/pair/")
+                        .error()
+                        .getFirst())
+                .contains("/other/ is not a revision");
+    }
+
+    @Test
+    void doesNotReportDeletedKeysAsUnchangedIfThePrefixFlagIsMissing() {
+        long revision = revisionOf(run("put", "/begins/a", "1", "-w", "json"));
+        run("del", "/begins/a");
+
+        Result refused = run("kv", "revert", "/begins/", "--rev=" + revision, "--yes");
+
+        assertThat(refused.error().getLast()).contains("add --prefix");
+        assertThat(values("/begins/")).isEmpty();
+    }
+
+    @Test
+    void writesAKeyWithoutItsLeaseOnceThatHasEnded() {
+        String lease = run("lease", "grant", "600").output().split(" ")[1];
+        run("put", "/leased", "v", "--lease=" + lease);
+        other("lease", "revoke", lease);
+        run("put", "/leased", "w");
+        run("kv", "revert", "--last", "--yes");
+        long revision = revisionOf(run("put", "/leased", "x", "-w", "json"));
+        String living = run("lease", "grant", "600").output().split(" ")[1];
+        run("put", "/leased", "v", "--lease=" + living);
+        run("put", "/leased", "w");
+        run("kv", "revert", "--last", "--yes");
+
+        assertThat(run("get", "/leased", "-w", "json").output()).contains("\"lease\":");
+        other("lease", "revoke", living);
+        Result back = run("kv", "revert", "/leased", "--rev=" + (revision + 1), "--yes");
+
+        assertThat(back.error())
+                .contains("keys of leases that have ended are written without a lease: "
+                        + Long.toHexString(Long.parseLong(living, 16)));
+        assertThat(run("get", "/leased", "-w", "json").output()).doesNotContain("\"lease\":");
+    }
+
+    @Test
+    void saysWhereTheHistoryBeginsAndWhatCannotBeUndoneAnyMore() {
+        run("put", "/old", "1");
+        run("put", "/old", "2");
+        long revision = revisionOf(run("put", "/old", "3", "-w", "json"));
+        other("compaction", Long.toString(revision));
+
+        Result history = run("kv", "history", "/old");
+        Result undo = run("kv", "revert", "--last", "--yes");
+        run("del", "/old");
+
+        assertThat(history.output()).isEqualTo(revision + ", put, 3, , 3\n");
+        assertThat(history.error())
+                .containsExactly("history begins at revision " + revision + ": what was before is compacted");
+        assertThat(undo.error().toString()).contains("compacted up to " + revision);
+        assertThat(run("kv", "history", "/old").output()).endsWith((revision + 1) + ", delete, , , \n");
+        assertThat(run("kv", "history", "/old", "--limit=1").error().getFirst())
+                .isEqualTo("the newest 1 of 2 versions; --limit shows more");
+    }
+
+    @Test
+    void putsKeysOfASnapshotBackAndLeavesOthers() {
+        run("put", "/kept/a", "1");
+        run("put", "/kept/b", "2");
+        String file = home.resolve("before.db").toString();
+        String later = home.resolve("after.db").toString();
+        run("snapshot", "save", file);
+        run("put", "/kept/a", "changed");
+        run("del", "/kept/b");
+        run("put", "/kept/new", "3");
+        run("snapshot", "save", later);
+
+        Result diff = run("snapshot", "diff", file, "--prefix=/kept/");
+        Result between = run("snapshot", "diff", file, later, "--prefix=/kept/");
+        Result back = run("snapshot", "put-back", file, "/kept/", "--prefix", "--yes");
+
+        assertThat(diff.output())
+                .isEqualTo("- /kept/a = 1\n+ /kept/a = changed\n- /kept/b = 2\n+ /kept/new = 3\n")
+                .isEqualTo(between.output());
+        assertThat(back.output()).isEqualTo("2 keys changed\n");
+        assertThat(values("/kept/")).isEqualTo("1\n2\n3\n");
+        assertThat(run("snapshot", "put-back", file, "/none", "--yes").status()).isEqualTo(7);
+    }
+
+    @Test
+    void keepsSnapshotsByNameAndPrunesOldOnes() {
+        Program program = new Program(home);
+        program.run("connect", etcd.endpoints().getFirst().text(), "--save=prod");
+        program.run("snapshot", "save");
+        String name = program.run("snapshot", "list").output().split(",")[0];
+
+        assertThat(name).matches("\\d{8}T\\d{6}Z\\.db");
+        assertThat(program.run("snapshot", "verify", name).status()).isZero();
+        assertThat(program.run("snapshot", "list", "-w", "json").output())
+                .contains("\"cluster\":\"prod\"", "\"member\":\"etcd1\"", "\"revision\":");
+        assertThat(program.run("snapshot", "prune", "--yes").error()).containsExactly("nothing to delete");
+    }
+
+    @Test
+    void refusesLinesThatDoNotSayWhereTo() {
+        assertThat(run("kv", "revert", "/a").status()).isEqualTo(128);
+        assertThat(run("kv", "revert", "--last", "/a").status()).isEqualTo(128);
+        assertThat(run("kv", "diff", "/a").status()).isEqualTo(128);
+        assertThat(run("kv", "diff", "--rev=0", "/a").status()).isEqualTo(128);
+        assertThat(run("kv", "revert", "--last").error().getFirst())
+                .contains("no write to this cluster was made from this machine");
+    }
+
+    @Test
+    void undoesAMassDeletionAfterACompaction() throws IOException {
+        try (EtcdCluster own = EtcdCluster.of(EtcdBinaries.V3_7).start()) {
+            Program program = new Program(home)
+                    .with("ETCDCTL_ENDPOINTS", own.endpoints().getFirst().text());
+            program.run(
+                    "-c",
+                    IntStream.range(0, 99)
+                                    .mapToObj(each -> "put $'/m/\\xff " + each + "' $'a\\n\\x00'\n")
+                                    .collect(Collectors.joining())
+                            + "put /m/empty ''");
+            String before = program.run("get", "/m/", "--prefix", "--hex").output();
+
+            String note = new Program(home)
+                    .atTerminal()
+                    .run(
+                            "del",
+                            "/m/",
+                            "--prefix",
+                            "--endpoints=" + own.endpoints().getFirst().text())
+                    .error()
+                    .getLast();
+            Path file = Path.of(note.substring(note.lastIndexOf(' ') + 1));
+            assertThat(program.run("compaction", "102").status()).isZero();
+
+            assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PrivateFiles.PERMISSIONS);
+            assertThat(program.run("kv", "revert", "--last", "--yes").output()).isEqualTo("100 keys changed\n");
+            assertThat(program.run("del", "/m/", "--prefix").error()).isEmpty();
+            assertThat(run("kv", "revert", "--undo-file=" + file).error().getFirst())
+                    .contains("the undo file is from cluster");
+            Path cut = Files.write(
+                    home.resolve("cut"), Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 1));
+            assertThat(program.run("kv", "revert", "--undo-file=" + cut, "--yes")
+                            .status())
+                    .isEqualTo(3);
+            assertThat(program.run("kv", "revert", "--undo-file=" + file, "--yes")
+                            .output())
+                    .isEqualTo("100 keys changed\n");
+            assertThat(program.run("get", "/m/", "--prefix", "--hex").output()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void offersTheWayBackOnceAtATerminal() {
+        Result typed = new Program(home)
+                .atTerminal()
+                .with("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text())
+                .run(
+                        "-c",
+                        "put /offer/new 1; put /offer/a 1; put /offer/a 2; put /offer/a 3; del /offer/none; del /offer/a; del /offer/new");
+
+        assertThat(typed.error())
+                .containsExactly(
+                        "replaced a value; to undo: kv revert --last; to see it: kv history /offer/a",
+                        "to undo: kv revert --last");
+        assertThat(run("-c", "put /offer/a 1; put /offer/a 2; del /offer/a").error())
+                .isEmpty();
+    }
+
+    @Test
+    void storesAFileOnlyIfItsPathIsTypedWithoutQuotes() throws IOException {
+        String file = Files.writeString(home.resolve("value"), "content").toString();
+
+        run(
+                "-c",
+                "put /file/1 @%1$s; put /file/2 '@%1$s'; let v = '@%1$s'; put /file/3 $v; put /file/4 @ann"
+                        .formatted(file));
+        Result fromAShell = run("put", "/file/5", "@" + file);
+        run("put", "/file/6", "--from-file", file);
+        Result missing = run("-c", "put /file/7 @./no-such-file");
+
+        assertThat(values("/file/").lines())
+                .containsExactly("content", "@" + file, "@" + file, "@ann", "@" + file, "content");
+        assertThat(fromAShell.error().getFirst()).endsWith("--from-file " + file);
+        assertThat(missing.status()).isEqualTo(6);
+    }
+
+    private String values(String prefix) {
+        return run("get", prefix, "--prefix", "--print-value-only").output();
+    }
+
+    private static long revisionOf(Result json) {
+        return Long.parseLong(json.output().replaceAll("(?s).*\"revision\":(\\d+).*", "$1"));
+    }
+
+    private Result run(String... words) {
+        return run(home, words);
+    }
+
+    /** A line of another operator. */
+    private void other(String... words) {
+        assertThat(run(home.resolve("other"), words).status()).isZero();
+    }
+
+    private static Result run(Path home, String... words) {
+        List<String> line = new ArrayList<>(List.of(words));
+        line.addAll(etcd.etcdctlFlags());
+        return new Program(home).run(line.toArray(String[]::new));
+    }
+}

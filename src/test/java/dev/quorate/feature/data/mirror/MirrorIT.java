@@ -1,0 +1,229 @@
+package dev.quorate.feature.data.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.Program.Result;
+import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code make-mirror} between real clusters. */
+class MirrorIT {
+
+    private static final Polling PATIENCE = new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(50));
+
+    @TempDir
+    Path home;
+
+    private EtcdCluster source;
+    private EtcdCluster destination;
+
+    @BeforeEach
+    void start() {
+        source = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
+        destination = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
+    }
+
+    @AfterEach
+    void stop() {
+        source.close();
+        destination.close();
+    }
+
+    @Test
+    void copiesFollowsAndSaysWhereToGoOn() throws Exception {
+        put("app/one", "1");
+        put("app/two", "2");
+        put("else", "3");
+        Result stopped;
+        try (Running mirror = new Running("--prefix", "app/", "--dest-prefix", "copy/")) {
+            await("copy/", "copy/one\n1\ncopy/two\n2\n");
+            at(source, "del", "app/one");
+            put("app/three", "3");
+            await("copy/", "copy/three\n3\ncopy/two\n2\n");
+            stopped = mirror.stop();
+        }
+
+        assertThat(stopped.status()).isEqualTo(5);
+        assertThat(stopped.output()).isEmpty();
+        assertThat(stopped.error().getFirst()).isEqualTo("copied 2 keys as of revision 4; following the changes");
+        assertThat(stopped.error().get(1)).isEqualTo("mirrored up to revision 6: continue with --rev 7");
+        put("app/four", "4");
+        at(destination, "put", "copy/own", "kept");
+        try (Running resumed = new Running("--prefix", "app/", "--dest-prefix", "copy/", "--rev", "7")) {
+            await("copy/", "copy/four\n4\ncopy/own\nkept\ncopy/three\n3\ncopy/two\n2\n");
+            resumed.stop();
+        }
+        assertThat(at(destination, "get", "", "--prefix", "--keys-only").output())
+                .doesNotContain("else");
+    }
+
+    @Test
+    void appliesTheChangesOfARevisionTogether() throws Exception {
+        try (Running mirror = new Running()) {
+            mirror.awaitCopy();
+            Result transaction = txn("put a 1\nput b 2\ndel c\n");
+            assertThat(transaction.output()).startsWith("SUCCESS");
+            await("", "a\n1\nb\n2\n");
+            mirror.stop();
+        }
+
+        String answer = at(destination, "get", "", "--prefix", "-w", "json").output();
+
+        assertThat(answer).containsOnlyOnce("\"revision\":2").contains("\"mod_revision\":2");
+        assertThat(answer).doesNotContain("\"mod_revision\":3");
+    }
+
+    @Test
+    void outlivesMembersOfBothClusters() throws Exception {
+        put("k0", "v");
+        try (Running mirror = new Running()) {
+            await("", "k0\nv\n");
+            source.server(0).kill();
+            destination.server(0).kill();
+            for (int i = 1; i < 20; i++) {
+                put("k" + i, "v");
+            }
+            destination.server(1).kill();
+            put("k20", "v");
+            mirror.awaitNote("the destination takes no writes");
+            destination.server(0).start();
+            assertThat(PATIENCE.until(() -> at(destination, "get", "", "--prefix", "--count-only")
+                            .output()
+                            .equals("21\n")))
+                    .isTrue();
+            mirror.stop();
+        }
+    }
+
+    @Test
+    void copiesManyKeysInManyTransactions() throws Exception {
+        for (int i = 0; i < 20; i++) {
+            StringBuilder puts = new StringBuilder();
+            for (int j = 0; j < 100; j++) {
+                puts.append("put key-%02d-%03d value\n".formatted(i, j));
+            }
+            txn(puts.toString());
+        }
+
+        try (Running mirror = new Running("--no-dest-prefix", "--prefix", "key-", "--max-txn-ops", "7")) {
+            assertThat(mirror.awaitCopy()).startsWith("copied 2000 keys as of revision 21;");
+            mirror.stop();
+        }
+
+        String there = at(destination, "get", "", "--prefix", "--keys-only").output();
+        assertThat(there).startsWith("00-000\n\n00-001\n").hasLineCount(4000);
+    }
+
+    @Test
+    void refusesWhatCannotWork() throws Exception {
+        String self = source.server(1).authority();
+
+        put("a", "1");
+        put("a", "2");
+        at(source, "compact", "3");
+
+        Result dead = mirror(List.of("127.0.0.1:1"));
+        Result itself = mirror(List.of(self));
+        Result compacted = mirror(List.of(endpoints(destination), "--rev", "2"));
+        Result both = mirror(List.of(self, "--dest-prefix", "a", "--no-dest-prefix"));
+
+        assertThat(dead.status()).isEqualTo(2);
+        assertThat(dead.error().getFirst()).startsWith("Error: destination: cannot connect to 127.0.0.1:1: ");
+        assertThat(itself.status()).isEqualTo(128);
+        assertThat(itself.error().getFirst()).startsWith("Error: source and destination are the same cluster");
+        assertThat(compacted.error().toString()).contains("required revision has been compacted");
+        assertThat(both.status()).isEqualTo(128);
+    }
+
+    /** Again while there is an election: that a write is lost with a member is not what is tested. */
+    private void put(String key, String value) throws InterruptedException {
+        assertThat(PATIENCE.until(() -> at(source, "put", key, value).output().equals("OK\n")))
+                .isTrue();
+    }
+
+    private Result txn(String requests) {
+        return new Program(home).runWith("\n" + requests + "\n\n", "txn", "--endpoints=" + endpoints(source));
+    }
+
+    private Result at(EtcdCluster cluster, String... words) {
+        List<String> line = new ArrayList<>(List.of(words));
+        line.add("--endpoints=" + endpoints(cluster));
+        return new Program(home).run(line.toArray(String[]::new));
+    }
+
+    private void await(String prefix, String content) throws InterruptedException {
+        boolean there = PATIENCE.until(
+                () -> at(destination, "get", prefix, "--prefix").output().equals(content));
+        assertThat(there)
+                .as(at(destination, "get", prefix, "--prefix").output())
+                .isTrue();
+    }
+
+    private Result mirror(List<String> words) {
+        List<String> line = new ArrayList<>(List.of("make-mirror", "--endpoints=" + endpoints(source)));
+        line.addAll(words);
+        return new Program(home).run(line.toArray(String[]::new));
+    }
+
+    private static String endpoints(EtcdCluster cluster) {
+        return cluster.servers().stream().map(server -> server.authority()).collect(Collectors.joining(","));
+    }
+
+    /** A mirror in the background. */
+    private final class Running implements AutoCloseable {
+        private final List<String> notes = Collections.synchronizedList(new ArrayList<>());
+        private final List<Result> result = Collections.synchronizedList(new ArrayList<>());
+        private final Thread thread;
+
+        Running(String... flags) {
+            List<String> line =
+                    new ArrayList<>(List.of("make-mirror", "--endpoints=" + endpoints(source), endpoints(destination)));
+            line.addAll(List.of(flags));
+            thread = Thread.ofPlatform()
+                    .start(() -> result.add(new Program(home).noting(notes).run(line.toArray(String[]::new))));
+        }
+
+        String awaitCopy() throws InterruptedException {
+            return awaitNote("copied ");
+        }
+
+        String awaitNote(String start) throws InterruptedException {
+            assertThat(PATIENCE.until(() -> List.copyOf(notes).stream().anyMatch(note -> note.startsWith(start))))
+                    .as(notes.toString())
+                    .isTrue();
+            return notes.getFirst();
+        }
+
+        Result stop() {
+            thread.interrupt();
+            try {
+                thread.join(TimeUnit.SECONDS.toMillis(10));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException(e);
+            }
+            return result.getFirst();
+        }
+
+        @Override
+        public void close() {
+            if (thread.isAlive()) {
+                stop();
+            }
+        }
+    }
+}

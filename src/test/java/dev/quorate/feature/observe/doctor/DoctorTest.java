@@ -1,0 +1,340 @@
+package dev.quorate.feature.observe.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.etcd.MemberList;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.change.hosts.HostReply;
+import dev.quorate.change.schedule.ScheduleStatus;
+import dev.quorate.feature.observe.doctor.check.DoctorChecks;
+import dev.quorate.feature.observe.doctor.reading.DataReadings;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.HostReading;
+import dev.quorate.feature.observe.doctor.reading.HostReadings;
+import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.LeaseCount;
+import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.Metrics;
+import dev.quorate.session.health.MetricsPeriod;
+import dev.quorate.session.health.RevisionGap;
+import dev.quorate.session.health.SizeLog;
+import dev.quorate.testing.etcd.MadeCertificate;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DoctorTest {
+
+    private static final Instant NOW = Instant.parse("2026-12-18T12:00:00Z");
+    private static final long CLUSTER = 7;
+    private static final long GIGABYTE = 1L << 30;
+
+    /** Three members of a healthy cluster that tests spoil. */
+    private final List<MemberReadings> members = new ArrayList<>(Stream.of(1, 2, 3)
+            .map(number -> readings(number, status(CLUSTER, 1000)))
+            .toList());
+
+    private DataReadings data = new DataReadings(MemberHashes.NONE, Optional.empty(), List.of(), Optional.empty());
+    private HostReadings hosts = HostReadings.NONE;
+
+    @Test
+    void findsNothingWrongWithAHealthyCluster() {
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void tellsWhenOneMoreFailureStopsTheCluster() {
+        members.set(1, silent(2));
+
+        assertThat(findings())
+                .containsExactly(
+                        "warning one more failure stops the cluster: 2 of 3 voting members are healthy, 2 are needed",
+                        "warning etcd2: connection refused");
+    }
+
+    @Test
+    void putsALostQuorumFirst() {
+        members.set(1, silent(2));
+        members.set(2, silent(3));
+
+        assertThat(findings().getFirst())
+                .isEqualTo(
+                        "blocker no quorum, nothing can be written: 1 of 3 voting members are healthy, 2 are needed");
+    }
+
+    @Test
+    void tellsOfAMemberOfAnotherCluster() {
+        members.set(2, readings(3, status(8, 1000)));
+
+        assertThat(findings()).containsExactly("blocker etcd3: it answers for another cluster than the others");
+    }
+
+    @Test
+    void tellsOfAMemberThatKnowsRemovedMembers() {
+        MemberList own = new MemberList(
+                header(CLUSTER),
+                List.of(member(1), member(2), member(3), new Member(9, "gone", List.of(), List.of(), false)));
+        MemberReadings third = members.get(2);
+        members.set(
+                2,
+                new MemberReadings(
+                        third.state(), third.metrics(), third.certificate(), Optional.of(own), third.unready()));
+
+        assertThat(findings())
+                .containsExactly("blocker etcd3: it knows other members than the others do: etcd1, etcd2, etcd3, gone");
+    }
+
+    @Test
+    void tellsOfAMemberThatIsFarBehind() {
+        members.set(2, readings(3, status(CLUSTER, 1000, 9000, 10, 10)));
+        members.set(1, readings(2, status(CLUSTER, 20000, 20000, 10, 10)));
+        members.set(0, readings(1, status(CLUSTER, 20000, 20000, 10, 10)));
+
+        assertThat(findings()).containsExactly("warning etcd3: it is 11000 entries behind the leader");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1.96, blocker etcd1: its database is 97 % full: 2.1 GB of 2.1 GB",
+        "1.70, warning etcd1: its database is 84 % full: 1.8 GB of 2.1 GB",
+    })
+    void tellsOfAFullDatabase(double gigabytes, String finding) {
+        long size = (long) (gigabytes * GIGABYTE);
+        members.set(
+                0, readings(1, status(CLUSTER, 1000, 1000, size, size), "etcd_server_quota_backend_bytes 2147483648"));
+
+        assertThat(findings()).containsExactly(finding);
+    }
+
+    @Test
+    void tellsOfADatabaseThatIsMostlyEmpty() {
+        members.set(0, readings(1, status(CLUSTER, 1000, 1000, 500 << 20, 200 << 20)));
+
+        assertThat(findings()).containsExactly("warning etcd1: only 210 MB of its database's 524 MB are in use");
+    }
+
+    /** Conditions of the alerts that etcd ships for Prometheus, by the metrics that raise them. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        etcd_disk_wal_fsync_duration_seconds    | 2.048 | blocker etcd1: its disk takes up to 2.0 s to sync its log, 10 ms are good
+        etcd_disk_wal_fsync_duration_seconds    | 0.768 | warning etcd1: its disk takes up to 766 ms to sync its log, 10 ms are good
+        etcd_disk_wal_fsync_duration_seconds    | 0.016 | note etcd1: its disk takes up to 16 ms to sync its log, 10 ms are good
+        etcd_disk_backend_commit_duration_seconds | 0.512 | warning etcd1: its disk takes up to 511 ms to commit its database, 25 ms are good
+        etcd_network_peer_round_trip_time_seconds | 0.400 | warning etcd1: messages to etcd2 and back take up to 399 ms
+        """)
+    void tellsOfSlowDisksAndNetworks(String histogram, double seconds, String finding) {
+        members.set(0, readings(1, status(CLUSTER, 1000), """
+            %1$s_bucket{To="2",le="%2$s"} 0
+            %1$s_bucket{To="2",le="%3$s"} 100
+            %1$s_bucket{To="2",le="+Inf"} 100
+            """.formatted(histogram, seconds * 0.8, seconds)));
+
+        assertThat(findings()).containsExactly(finding);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        grpc_server_handled_total{grpc_method="Put",grpc_code="OK"} 97;grpc_server_handled_total{grpc_method="Put",grpc_code="Unavailable"} 3  | warning etcd1: 3 % of the calls of Put fail
+        grpc_server_handled_total{grpc_method="Put",grpc_code="OK"} 90;grpc_server_handled_total{grpc_method="Put",grpc_code="Internal"} 10    | blocker etcd1: 10 % of the calls of Put fail
+        etcd_server_proposals_failed_total 100                                              | warning etcd1: 10 writes a second fail before the members agree on them
+        etcd_server_leader_changes_seen_total 5                                             | warning etcd1: it saw the leader change about 5 times in 15 minutes
+        etcd_network_peer_sent_failures_total{To="2"} 4                                     | warning etcd1: it cannot send to another member
+        process_open_fds 900;process_max_fds 1024                                           | warning etcd1: it has 900 of at most 1024 files open
+        """)
+    void tellsWhatTheMetricsSay(String lines, String finding) {
+        members.set(0, readings(1, status(CLUSTER, 1000), lines.replace(';', '\n')));
+
+        assertThat(findings()).containsExactly(finding);
+    }
+
+    @Test
+    void doesNotJudgeByAHandfulOfCalls() {
+        members.set(0, readings(1, status(CLUSTER, 1000), """
+            grpc_server_handled_total{grpc_method="Put",grpc_code="Unavailable"} 1
+            etcd_disk_wal_fsync_duration_seconds_bucket{le="8"} 1
+            etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} 1
+            """));
+
+        assertThat(findings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "23, blocker etcd1: its certificate expires in less than a day",
+        "25, blocker etcd1: its certificate expires in a day",
+        "49, blocker etcd1: its certificate expires in 2 days",
+    })
+    void warnsOfACertificateThatExpiresSoon(int hours, String finding) throws CertificateException {
+        Duration end = Duration.between(Instant.now(), NOW.plus(Duration.ofHours(hours)));
+        MadeCertificate certificate = MadeCertificate.named("etcd1")
+                .valid(end.minusDays(90), end.plusMinutes(1))
+                .make();
+        MemberReadings first = members.getFirst();
+        members.set(
+                0,
+                new MemberReadings(
+                        first.state(),
+                        first.metrics(),
+                        Optional.of(new JcaX509CertificateConverter().getCertificate(certificate.certificate())),
+                        first.memberList(),
+                        first.unready()));
+
+        assertThat(findings()).containsExactly(finding);
+    }
+
+    @Test
+    void findsADiskThatBecameTooSlowForManyObservations() {
+        String page = """
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="0.001"} 100000
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="1"} 100000
+                etcd_disk_wal_fsync_duration_seconds_bucket{le="2"} 10000""";
+        var period = new MetricsPeriod(Metrics.parse(page + 0), Metrics.parse(page + 2), Duration.ofSeconds(3));
+        members.set(
+                0,
+                new MemberReadings(
+                        members.getFirst().state(),
+                        Optional.of(period),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
+
+        assertThat(findings()).singleElement().asString().startsWith("blocker etcd1: its disk takes up to 1.5 s");
+    }
+
+    @Test
+    void findsDifferentDataUnusedLeasesAndAnOldSnapshot() {
+        Map<Endpoint, Integer> hashes = members.stream()
+                .collect(Collectors.toMap(
+                        member -> member.state().endpoint().orElseThrow(),
+                        member -> member.name().equals("etcd2") ? 1 : 2));
+        data = new DataReadings(
+                new MemberHashes(9, hashes, RevisionGap.NONE),
+                Optional.of(new LeaseCount(4000, 50, 48)),
+                List.of(),
+                Optional.of(NOW.minus(Duration.ofDays(3))));
+
+        assertThat(findings())
+                .containsExactly(
+                        "blocker etcd2: its data at revision 9 differs from that of the majority",
+                        "warning the newest snapshot that was found is 3d old",
+                        "warning there are 4000 leases, 48 of the first 50 without keys");
+    }
+
+    @Test
+    void judgesGrowthByRecordedSizesRatherThanByABurst() {
+        members.set(
+                0,
+                readings(
+                        1,
+                        status(CLUSTER, 1000),
+                        "etcd_server_quota_backend_bytes 1e9\netcd_mvcc_db_total_size_in_use_in_bytes 1e7"));
+        assertThat(findings()).singleElement().asString().contains("is full in 16 minutes");
+
+        data = new DataReadings(
+                data.hashes(),
+                data.leases(),
+                List.of(new SizeLog.Entry(NOW.minusSeconds(3600), 1, 20_000, 15_000)),
+                data.lastSnapshot());
+
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void findsAFullDiskAndAnOverdueScheduleButNoRouteProblemToADeadMember() {
+        members.set(2, silent(3));
+        var schedule = new ScheduleStatus(
+                Duration.ofHours(1), "/backups", "", true, 3, Optional.of(Duration.ofHours(5)), "ok", false);
+        var host = new HostReading(
+                StepState.done(),
+                List.of("etcd3"),
+                Optional.of(20_000_000L),
+                List.of(),
+                Map.of(),
+                Optional.of(schedule));
+        hosts = new HostReadings(
+                true, List.of(new HostReply<>("etcd1", Optional.of(host), Optional.empty())), List.of());
+
+        assertThat(findings())
+                .filteredOn(finding -> finding.contains("etcd1"))
+                .containsExactly(
+                        "warning etcd1: only 20 MB are free on its disk, it needs 268 MB",
+                        "warning etcd1: snapshot schedule: the newest snapshot is 5h old");
+    }
+
+    /** As severity, place and message; remedies are for people. */
+    private List<String> findings() {
+        ClusterState state = new ClusterState(
+                CLUSTER, members.stream().map(MemberReadings::state).toList(), Optional.empty());
+        return DoctorChecks.all()
+                .findings(new ExaminedCluster(state, members, Optional.of(true), NOW, data, hosts, false))
+                .stream()
+                .peek(finding -> assertThat(finding.remedy()).isNotEmpty())
+                .map(finding -> finding.severity().word() + " "
+                        + (finding.location().toString().isEmpty() ? "" : finding.location() + ": ")
+                        + finding.message())
+                .toList();
+    }
+
+    private static Member member(long number) {
+        return new Member(
+                number,
+                "etcd" + number,
+                List.of("https://10.0.0." + number + ":2380"),
+                List.of("https://10.0.0." + number + ":2379"),
+                false);
+    }
+
+    private static MemberReadings readings(long number, EndpointStatus status) {
+        return readings(number, status, "");
+    }
+
+    private static MemberReadings readings(long number, EndpointStatus status, String metrics) {
+        MemberState state = new MemberState(
+                member(number),
+                Optional.of(new Endpoint("https://10.0.0." + number + ":2379")),
+                Optional.of(status),
+                Optional.empty(),
+                Duration.ofMillis(2));
+        MetricsPeriod period = new MetricsPeriod(Metrics.NONE, Metrics.parse(metrics), Duration.ofSeconds(10));
+        return new MemberReadings(state, Optional.of(period), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    private static MemberReadings silent(long number) {
+        return MemberReadings.of(new MemberState(
+                member(number),
+                Optional.of(new Endpoint("https://10.0.0." + number + ":2379")),
+                Optional.empty(),
+                Optional.of(Failure.of(ExitCode.BAD_CONNECTION, "connection refused")),
+                Duration.ZERO));
+    }
+
+    private static ResponseHeader header(long cluster) {
+        return new ResponseHeader(cluster, 1, 100, 2);
+    }
+
+    private static EndpointStatus status(long cluster, long index) {
+        return status(cluster, index, index, 20_000, 16_000);
+    }
+
+    private static EndpointStatus status(long cluster, long index, long applied, long size, long inUse) {
+        return new EndpointStatus(header(cluster), "99.0.0", size, inUse, 1, index, 2, applied, false, List.of());
+    }
+}

@@ -1,0 +1,189 @@
+package dev.quorate.feature.observe.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.Program.Result;
+import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import dev.quorate.testing.etcd.EtcdServer;
+import dev.quorate.testing.etcd.TestCertificates;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code status} on three members with mTLS, while they die. */
+class StatusIT {
+
+    private static final Polling PATIENCE = new Polling(Sleeper.real(), Duration.ofSeconds(15), Duration.ofMillis(100));
+
+    @TempDir
+    Path home;
+
+    private EtcdCluster etcd;
+
+    @BeforeEach
+    void start() {
+        etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).mutualTls().start();
+    }
+
+    @AfterEach
+    void stop() {
+        etcd.close();
+    }
+
+    @Test
+    void showsMembersCertificatesAndTheVerdict() {
+        Result result = status();
+
+        assertThat(result.status()).isZero();
+        assertThat(result.output().lines()).hasSize(7).anyMatch(line -> line.startsWith("started: etcd"));
+        assertThat(result.output().lines().filter(line -> line.contains(", leader, 3.5.")))
+                .hasSize(1);
+        assertThat(result.output().lines().filter(line -> line.contains(", follower, 3.5.")))
+                .hasSize(2);
+        assertThat(result.output().lines().limit(3)).allMatch(line -> line.matches(".*, \\d+ days"));
+        assertThat(result.output())
+                .containsPattern("revision 1; database 0 % full \\(\\d+ kB of 2.1 GB at etcd[123]\\)");
+        assertThat(result.output()).endsWith("quorum: 3 of 3 voting members healthy, 2 needed; one more may fail\n");
+        assertThat(result.error()).isEmpty();
+    }
+
+    @Test
+    void tellsADeadMemberAndGoesOn() throws InterruptedException {
+        etcd.server(2).kill();
+
+        Result result = statusOnce("quorum: 2 of 3 voting members healthy, 2 needed; no more may fail");
+
+        assertThat(result.status()).isZero();
+        assertThat(result.output()).endsWith("next: restore etcd3 before anything else fails\n");
+        assertThat(result.error()).hasSize(1).first().asString().startsWith("etcd3: ");
+    }
+
+    @Test
+    void theDoctorFindsWhatADeadMemberMeans() throws InterruptedException {
+        Result healthy = run("doctor", "--period=100ms");
+
+        assertThat(healthy.status()).isZero();
+        assertThat(healthy.output())
+                .contains("its certificate expires in 29 days", "etcd 3.5.30: ")
+                .doesNotContain("blocker: ", "failure", "disk", "calls", "replace");
+
+        etcd.server(2).kill();
+        statusOnce("quorum: 2 of 3 voting members healthy");
+        Result afterwards = run("doctor", "--period=100ms");
+
+        assertThat(afterwards.status()).isZero();
+        assertThat(afterwards.output())
+                .contains("warning: one more failure stops the cluster", "warning: etcd3: ", "member replace etcd3");
+    }
+
+    @Test
+    void waitsForMembersThatAreSlow() throws InterruptedException {
+        etcd.servers().forEach(EtcdServer::freeze);
+        Thread.startVirtualThread(() -> thawAfter(Duration.ofMillis(2_500)));
+
+        Result result = status();
+
+        assertThat(result.error()).isEmpty();
+        assertThat(result.output()).contains("quorum: 3 of 3 voting members healthy");
+        assertThat(result.status()).isZero();
+    }
+
+    @Test
+    void waitsForOneMemberThatIsSlowerThanTheOthers() throws InterruptedException {
+        etcd.server(2).freeze();
+        Thread.startVirtualThread(() -> thawAfter(Duration.ofMillis(1_500)));
+
+        Result result = status();
+
+        assertThat(result.error()).isEmpty();
+        assertThat(result.output()).contains("quorum: 3 of 3 voting members healthy");
+    }
+
+    private void thawAfter(Duration delay) {
+        try {
+            Sleeper.real().sleep(delay);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        etcd.servers().forEach(EtcdServer::thaw);
+    }
+
+    @Test
+    void tellsFrozenMembersAndALostQuorumSoon() throws InterruptedException {
+        etcd.server(0).freeze();
+        etcd.server(1).freeze();
+        statusOnce("NO QUORUM");
+        long start = System.nanoTime();
+
+        Result result = status();
+
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output())
+                .contains("NO QUORUM: 0 of 3 voting members healthy, 2 needed; nothing can be written\n")
+                .contains("next: restart or repair 1 of etcd1, etcd2;");
+        assertThat(result.output().lines().filter(line -> line.contains(", unreachable, ")))
+                .hasSize(2);
+    }
+
+    @Test
+    void tellsWhenNobodyAnswers() {
+        etcd.servers().forEach(EtcdServer::kill);
+
+        Result result = status();
+
+        assertThat(result.status()).isEqualTo(2);
+        assertThat(result.output()).contains("unknown: no endpoint answers");
+        assertThat(result.output()).contains("connection refused");
+        assertThat(result.error().getFirst()).isEqualTo("Error: none of 3 endpoints answers");
+    }
+
+    /** The status once it tells {@code verdict}: an election takes its time. */
+    private Result statusOnce(String verdict) throws InterruptedException {
+        assertThat(PATIENCE.until(() -> status().output().contains(verdict))).isTrue();
+        return status();
+    }
+
+    private Result status() {
+        return run("status");
+    }
+
+    private Result run(String... line) {
+        List<String> words = new ArrayList<>(List.of(line));
+        words.addAll(etcd.etcdctlFlags());
+        return new Program(home).run(words.toArray(String[]::new));
+    }
+
+    @Test
+    void connectsByFilesAndKeepsThemInAContext() {
+        TestCertificates.Pair client = etcd.certificates().client();
+        Program program = new Program(home);
+        String endpoints = String.join(
+                ",", etcd.servers().stream().map(EtcdServer::authority).toList());
+
+        Result connected = program.run(
+                "connect",
+                endpoints,
+                "--cacert=" + client.authority(),
+                "--cert=" + client.certificate(),
+                "--key=" + client.key(),
+                "--save=prod");
+        Result put = program.run("put", "a", "b");
+        Result elsewhere = program.run("get", "a", "--endpoints", etcd.server(0).authority(), "--dial-timeout=1s");
+
+        assertThat(connected.error()).isEmpty();
+        assertThat(connected.output()).startsWith("prod, 3 of 3 healthy, etcd 3.5.");
+        assertThat(put.output()).isEqualTo("OK\n");
+        assertThat(elsewhere.status()).isNotZero();
+        assertThat(elsewhere.output()).isEmpty();
+    }
+}

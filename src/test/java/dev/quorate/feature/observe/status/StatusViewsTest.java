@@ -1,0 +1,132 @@
+package dev.quorate.feature.observe.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
+import dev.quorate.adapter.etcd.EndpointStatus.Storage;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.testing.FakeCluster;
+import dev.quorate.testing.ViewGolden;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StatusViewsTest {
+
+    private static final String A = "https://10.0.0.1:2379";
+    private static final String B = "https://10.0.0.2:2379";
+    private static final String C = "https://10.0.0.3:2379";
+
+    @Test
+    void showsAHealthyCluster() throws Exception {
+        check("healthy", three().answering(A, 1, 2, 98).answering(B, 2, 2, 100).answering(C, 3, 2, 100));
+    }
+
+    @Test
+    void showsADeadMemberAndAnAlarm() throws Exception {
+        check(
+                "wounded",
+                three().answering(A, 1, 1, 100, "memberID:1 alarm:NOSPACE ")
+                        .answering(B, 2, 1, 100, "memberID:1 alarm:NOSPACE "));
+    }
+
+    @Test
+    void saysThatTheQuotaIsUnknownThoughItIsReached() throws Exception {
+        check("quota-unknown", three().answering(A, 1, 1, 100, "memberID:1 alarm:NOSPACE "), Map.of());
+    }
+
+    @Test
+    void warnsBeforeTheQuotaIsReached() throws Exception {
+        FakeCluster cluster =
+                three().answering(A, 1, 2, 98).answering(B, 2, 2, 100).answering(C, 3, 2, 100);
+
+        check("nearly-full", cluster, Map.of(new Endpoint(A), 25_000L));
+    }
+
+    @Test
+    void showsHowFarADowngradeIsAndWhoIsNotReady() throws Exception {
+        var downgrade = Optional.of(new DowngradeInfo(true, "3.6.0"));
+        FakeCluster cluster = three().answering(A, 1, 2, 98)
+                .answering(B, 2, 2, 100)
+                .storing(A, new Storage("3.6.0", 25_000, downgrade))
+                .storing(B, new Storage("3.7.0", 25_000, downgrade));
+
+        check(
+                "downgraded",
+                cluster,
+                Map.of(new Endpoint(A), 2_147_483_648L),
+                Map.of(new Endpoint(B), "linearizable read: etcdserver: request timed out"));
+    }
+
+    @Test
+    void showsThatTheQuorumIsLost() throws Exception {
+        check("lost", three().answering(A, 1, 0, 100));
+    }
+
+    @Test
+    void showsEndpointsWhenNoneAnswers() throws Exception {
+        check("silent", three());
+    }
+
+    @Test
+    void namesTheMembersThatWereStartedWithinTheLastHour() throws Exception {
+        ClusterState state = (ClusterState) ClusterProbe.look(
+                three().answering(A, 1, 2, 98).answering(B, 2, 2, 100).answering(C, 3, 2, 100), Duration.ofSeconds(2));
+        Map<Endpoint, Duration> uptimes = Map.of(
+                new Endpoint(A),
+                Duration.ofSeconds(59),
+                new Endpoint(B),
+                Duration.ofHours(1),
+                new Endpoint(C),
+                Duration.ofMinutes(12));
+
+        assertThat(new MembersReport(Optional.empty(), state, Map.of(), Map.of(), Map.of(), uptimes, KnownBackups.NONE)
+                        .recentStarts())
+                .contains("started: etcd3 12 min ago; etcd1 just now");
+    }
+
+    private static FakeCluster three() {
+        return new FakeCluster(A, B).member(1, "etcd1", A).member(2, "etcd2", B).member(3, "etcd3", C);
+    }
+
+    private static void check(String name, FakeCluster cluster) throws InterruptedException {
+        check(name, cluster, Map.of(new Endpoint(A), 2_147_483_648L, new Endpoint(B), 25_000L));
+    }
+
+    private static void check(String name, FakeCluster cluster, Map<Endpoint, Long> quotas)
+            throws InterruptedException {
+        check(name, cluster, quotas, Map.of());
+    }
+
+    private static void check(
+            String name, FakeCluster cluster, Map<Endpoint, Long> quotas, Map<Endpoint, String> unready)
+            throws InterruptedException {
+        StatusReport report = switch (ClusterProbe.look(cluster, Duration.ofSeconds(2))) {
+            case ProbeResult.Nothing nothing -> new SilentReport(Optional.of("prod"), nothing.replies());
+            case ClusterState state ->
+                new MembersReport(
+                        Optional.of("prod"),
+                        atOneSpeed(state),
+                        Map.of(new Endpoint(A), 89L, new Endpoint(B), -1L),
+                        quotas,
+                        unready,
+                        Map.of(),
+                        KnownBackups.NONE);
+        };
+        ViewGolden.of(StatusViewsTest.class).check(name, report.view());
+    }
+
+    private static ClusterState atOneSpeed(ClusterState state) {
+        List<MemberState> members = state.members().stream()
+                .map(seen -> new MemberState(
+                        seen.member(), seen.endpoint(), seen.status(), seen.failure(), Duration.ofNanos(1_234_567)))
+                .toList();
+        return new ClusterState(state.clusterId(), members, state.decides());
+    }
+}

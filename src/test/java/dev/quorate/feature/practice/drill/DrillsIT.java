@@ -1,0 +1,170 @@
+package dev.quorate.feature.practice.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.feature.practice.sandbox.SandboxProcesses;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.SlowDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** All drills, one after the other, on one cluster of local processes. */
+@Timeout(300)
+class DrillsIT {
+
+    @TempDir
+    private static Path home;
+
+    private static DrillOperator operator;
+
+    /** The members have a loopback network of their own: other tests must not take the ports of a member that is down. */
+    @BeforeAll
+    static void createCluster() throws IOException {
+        String network = "127.77.%d.".formatted(ProcessHandle.current().pid() % 256);
+        operator = new DrillOperator(
+                home,
+                "lab",
+                IntStream.rangeClosed(1, 6).mapToObj(host -> network + host).toList());
+        operator.create(
+                EtcdBinaries.V3_6, "service: {manager: process}\nconfiguration: {options: {snapshot-count: 1000}}");
+    }
+
+    @AfterAll
+    static void killMembers() {
+        SandboxProcesses.endAllBelow(home);
+    }
+
+    static List<String> drills() {
+        return operator.drills();
+    }
+
+    @ParameterizedTest
+    @MethodSource("drills")
+    void isPassedByDoingWhatRecoverRecommends(String drill) throws Exception {
+        operator.pass(drill);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"all-lost", "two-clusters", "failing-disk"})
+    void dataIsPutBackWithoutARepair(String drill) {
+        operator.giveUp(drill);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("drills")
+    void isUndoneWithoutARepair(String drill) {
+        operator.giveUp(drill);
+    }
+
+    @Tag("long")
+    @Test
+    void aSurvivorThatHadFallenBehindLosesNoMoreThanWasStated() throws Exception {
+        String survivor = operator.clients().leader().equals("etcd3") ? "etcd2" : "etcd3";
+        operator.beforeDisaster(() -> {
+            SandboxProcesses.endAllBelow(operator.directory().resolve("members/" + survivor));
+            LockSupport.parkNanos(Duration.ofSeconds(5).toNanos());
+        });
+
+        assertThat(operator.pass("quorum-lost")).isPositive();
+    }
+
+    /** The mean since the member started is still good. */
+    @Test
+    void aLeaderWhoseDiskHasBecomeSlowIsToldToHandOver() throws Exception {
+        operator.run("put /fast 1;".repeat(100));
+        String slow = operator.clients().leader();
+        long pid = SandboxProcesses.below(operator.directory().resolve("members/" + slow))
+                .getFirst()
+                .pid();
+        try (var _ = operator.clients().writer();
+                var _ = new SlowDisk(pid, "500ms")) {
+            String assessment = operator.attempt("recover --dial-timeout 10s").output();
+
+            assertThat(assessment).contains("the disk of the leader is slow", "the leader " + slow + " takes");
+            operator.run(assessment.replaceFirst("(?s).*\ndo: (move-leader [^\n]+).*", "$1 --yes"));
+            assertThat(operator.clients().leader()).isNotEqualTo(slow);
+            assertThat(operator.run("recover --dial-timeout 10s").output())
+                    .contains("lab: healthy", "the disk of " + slow + " is slow");
+        }
+    }
+
+    @Test
+    void doesNotStartWithoutTheNameOfTheCluster() {
+        assertRefused("drill start quorum-lost", "needs confirmation");
+        assertRefused("drill start quorum-lost --yes", "--yes needs the name of the cluster");
+    }
+
+    @Test
+    void neverStartsOnAProtectedCluster() {
+        operator.run("protect lab");
+        try {
+            assertRefused("unlock 1m practice; drill start quorum-lost lab --yes", "never runs there");
+        } finally {
+            operator.run("unlock 1m practice; unprotect lab --yes");
+        }
+    }
+
+    @Test
+    void aDryRunShowsTheSnapshotBeforeTheDisasterAndStartsNothing() {
+        assertThat(operator.run("drill start quorum-lost --dry-run").output())
+                .containsSubsequence("save snapshot", "crash member", "move data aside");
+
+        assertRefused("drill check", "no drill is running");
+        assertRefused("drill end", "no drill is running");
+    }
+
+    @Test
+    void runsOneDrillAtATime() {
+        operator.run("drill start keys-deleted lab --yes");
+
+        Program.Result second = operator.attempt("drill start quorum-lost lab --yes");
+        operator.run("drill end --yes");
+
+        assertThat(second.error()).anyMatch(line -> line.contains("keys-deleted is still running"));
+    }
+
+    @Test
+    void oldDataIsNotPutBackForAMemberThatWasRemovedByHand() throws InterruptedException {
+        operator.run("drill start disk-lost lab --yes");
+        String victim = Stream.of("etcd1", "etcd2", "etcd3")
+                .filter(name ->
+                        Files.exists(operator.directory().resolve("members/" + name + "/var/lib/etcd/.drill-member")))
+                .findFirst()
+                .orElseThrow();
+        new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(500))
+                .until(() ->
+                        operator.attempt("member remove " + victim + " --yes").status() == 0);
+
+        Program.Result early = operator.attempt("drill end --yes");
+        operator.run("member replace " + victim + " --yes; drill end --yes");
+
+        assertThat(early.error()).anyMatch(line -> line.contains("its old data cannot be put back"));
+    }
+
+    private static void assertRefused(String line, String reason) {
+        Program.Result result = operator.attempt(line);
+
+        assertThat(result.status()).isNotZero();
+        assertThat(result.error()).anyMatch(error -> error.contains(reason));
+        assertThat(operator.directory().resolve("drill")).doesNotExist();
+    }
+}

@@ -1,0 +1,311 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.change.journal.LastSnapshot;
+import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.feature.rescue.recover.EndpointEvidence.Identity;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.LogEnd;
+import dev.quorate.format.datadir.LogPosition;
+import dev.quorate.format.datadir.MemberDatabase;
+import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.store.StoredCluster;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.RevisionGap;
+import dev.quorate.session.health.SizeLog;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** ClusterEvidence of a cluster that is broken as a test says. Its members are etcd1, etcd2 and so on. */
+final class BrokenCluster {
+
+    private static final long CLUSTER = 0xc1;
+    private static final long ROOM = 50_000_000_000L;
+
+    private final List<MemberEvidence> members = new ArrayList<>();
+    private final List<EndpointEvidence> endpoints = new ArrayList<>();
+    private final List<ExpiredCertificate> expired = new ArrayList<>();
+    private Optional<Failure> refusal = Optional.empty();
+    private Optional<SizeLog.Entry> seen = Optional.empty();
+    private Optional<LastSnapshot> snapshot = Optional.empty();
+    private Optional<RevisionRecord> highest = Optional.empty();
+    private ServingEvidence serving = ServingEvidence.NONE;
+    private boolean hosts = true;
+    private boolean created = true;
+
+    /** A healthy member, with what its status says is wrong. */
+    BrokenCluster serving(String... errors) {
+        return add(Optional.of(status(1, errors)), Optional.of(host(State.RUNNING, ROOM)), "", Optional.empty());
+    }
+
+    /** A member that runs but knows no leader. */
+    BrokenCluster leaderless(long term, long index) {
+        MemberFindings findings = findings(data(term, index, Optional.empty()), "", List.of());
+        return add(Optional.of(status(0)), Optional.of(host(State.RUNNING, ROOM)), "", Optional.of(findings));
+    }
+
+    /** A member that runs but does not answer. */
+    BrokenCluster unanswering() {
+        MemberFindings findings = findings(data(2, 10, Optional.empty()), "", List.of());
+        return add(Optional.empty(), Optional.of(host(State.RUNNING, ROOM)), "", Optional.of(findings));
+    }
+
+    /** A member that ended, and its data. */
+    BrokenCluster stopped(long term, long index) {
+        return dead(ROOM, findings(data(term, index, Optional.empty()), "", List.of()));
+    }
+
+    /** A member that ended, and its data, whose database says how many voting members the cluster had. */
+    BrokenCluster stoppedOf(int voters) {
+        DataDirectory data =
+                new DataDirectory(log(CLUSTER, 2, 10), Optional.of(database(voters, false)), Optional.empty());
+        return dead(ROOM, findings(Optional.of(data), "", List.of()));
+    }
+
+    /** A member that ended, and its data, whose database says that it is a learner besides three voting members. */
+    BrokenCluster stoppedLearner() {
+        var data = new DataDirectory(log(CLUSTER, 2, 10), Optional.of(database(4, true)), Optional.empty());
+        members.add(new MemberEvidence(
+                "learner",
+                Optional.empty(),
+                true,
+                Optional.of(host(State.DEAD, ROOM)),
+                "",
+                Optional.of(findings(Optional.of(data), "", List.of()))));
+        return this;
+    }
+
+    /** A member that ended, and data of another cluster. */
+    BrokenCluster foreign() {
+        DataDirectory data = new DataDirectory(log(CLUSTER + 1, 9, 99), Optional.empty(), Optional.empty());
+        return dead(ROOM, findings(Optional.of(data), "", List.of()));
+    }
+
+    /** A member that ended with a fatal line in its log. */
+    BrokenCluster ended(String reason, String... differences) {
+        return dead(ROOM, findings(data(2, 10, Optional.empty()), reason, List.of(differences)));
+    }
+
+    BrokenCluster withFullDisk() {
+        return dead(0, findings(data(2, 10, Optional.empty()), "", List.of()));
+    }
+
+    BrokenCluster withoutData() {
+        return dead(ROOM, findings(Optional.empty(), "", List.of()));
+    }
+
+    BrokenCluster damaged() {
+        return dead(ROOM, findings(data(2, 10, Optional.of("the database is truncated")), "", List.of()));
+    }
+
+    /** A member whose host does not answer. */
+    BrokenCluster off() {
+        return add(Optional.empty(), Optional.empty(), "cannot connect", Optional.empty());
+    }
+
+    /** A member whose host answers but does not let us read its data. */
+    BrokenCluster unreadable() {
+        return add(Optional.empty(), Optional.of(host(State.DEAD, ROOM)), "permission denied", Optional.empty());
+    }
+
+    BrokenCluster answering(long clusterId, String member, long revision) {
+        endpoints.add(new EndpointEvidence(
+                new Endpoint(member + ":2379"),
+                Optional.of(new Identity(clusterId, member, Set.of(1L, 2L, 3L), 1, revision)),
+                List.of()));
+        return this;
+    }
+
+    /** A member that leads a cluster of its own, which has the same ID. */
+    BrokenCluster alone(long id) {
+        String name = "etcd" + id;
+        endpoints.add(new EndpointEvidence(
+                new Endpoint(name + ":2379"),
+                Optional.of(new Identity(CLUSTER, name, Set.of(id), id, 500)),
+                List.of()));
+        return this;
+    }
+
+    BrokenCluster measured(Map<String, Integer> hashes, Map<String, Double> syncs) {
+        Map<Endpoint, Integer> byEndpoint = new HashMap<>();
+        hashes.forEach(
+                (name, hash) -> byEndpoint.put(new Endpoint(name.replace("etcd", "https://10.0.0.") + ":2379"), hash));
+        serving = new ServingEvidence(
+                Optional.empty(), new MemberHashes(100, byEndpoint, RevisionGap.NONE), syncs, MassDeletion.Search.NONE);
+        return this;
+    }
+
+    /** A healthy member with another version of etcd. */
+    BrokenCluster running(String version) {
+        var status = new EndpointStatus(status(1).header(), version, 20_000, 16_000, 1, 10, 2, 10, false, List.of());
+        return add(Optional.of(status), Optional.of(host(State.RUNNING, ROOM)), "", Optional.empty());
+    }
+
+    BrokenCluster expired(ExpiredCertificate certificate) {
+        expired.add(certificate);
+        return this;
+    }
+
+    BrokenCluster refusing(Failure failure) {
+        refusal = Optional.of(failure);
+        return this;
+    }
+
+    BrokenCluster seen(SizeLog.Entry entry) {
+        seen = Optional.of(entry);
+        return this;
+    }
+
+    /** It is on record with this revision. Members that serve have 100. */
+    BrokenCluster had(long revision) {
+        highest = Optional.of(new RevisionRecord(Path.of("revision"), Instant.EPOCH, revision));
+        return this;
+    }
+
+    /** A member that ended with a database of this revision. */
+    BrokenCluster stoppedAt(long revision) {
+        var database = new MemberDatabase(
+                revision, Optional.empty(), 20_000, database(3, false).cluster());
+        DataDirectory data = new DataDirectory(log(CLUSTER, 2, 10), Optional.of(database), Optional.empty());
+        return dead(ROOM, findings(Optional.of(data), "", List.of()));
+    }
+
+    /** The last member is up to date with its leader, and yet has only this revision. */
+    BrokenCluster lacking(long revision) {
+        Endpoint last = members.getLast().state().flatMap(MemberState::endpoint).orElseThrow();
+        var gap = new RevisionGap(100, Map.of(last, revision), members.size());
+        serving = new ServingEvidence(
+                Optional.empty(), new MemberHashes(revision, Map.of(), gap), Map.of(), MassDeletion.Search.NONE);
+        return this;
+    }
+
+    BrokenCluster saved(LastSnapshot last) {
+        snapshot = Optional.of(last);
+        return this;
+    }
+
+    /** This machine has no record that its members have ever joined. */
+    BrokenCluster withoutRecord() {
+        created = false;
+        return this;
+    }
+
+    /** Nothing is known of its hosts. */
+    BrokenCluster withoutFile() {
+        hosts = false;
+        return this;
+    }
+
+    ClusterEvidence evidence() {
+        List<MemberState> states =
+                members.stream().flatMap(member -> member.state().stream()).toList();
+        Optional<ClusterState> state =
+                states.stream().anyMatch(each -> each.status().isPresent())
+                        ? Optional.of(new ClusterState(CLUSTER, states, Optional.empty()))
+                        : Optional.empty();
+        return new ClusterEvidence(
+                "prod",
+                " prod",
+                hosts,
+                created,
+                state,
+                refusal,
+                Optional.empty(),
+                endpoints,
+                members,
+                expired,
+                seen,
+                highest,
+                snapshot,
+                serving,
+                hosts ? Optional.empty() : Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", "")),
+                Optional.empty());
+    }
+
+    Assessment assessment() {
+        return Assessor.of(evidence());
+    }
+
+    private BrokenCluster dead(long free, MemberFindings findings) {
+        return add(Optional.empty(), Optional.of(host(State.DEAD, free)), "", Optional.of(findings));
+    }
+
+    private BrokenCluster add(
+            Optional<EndpointStatus> status,
+            Optional<HostEvidence> host,
+            String trouble,
+            Optional<MemberFindings> findings) {
+        int number = members.size() + 1;
+        String name = "etcd" + number;
+        Endpoint endpoint = new Endpoint("https://10.0.0." + number + ":2379");
+        Member member = new Member(number, name, List.of(), List.of(endpoint.text()), false);
+        Optional<Failure> failure =
+                status.isPresent() ? Optional.empty() : Optional.of(Failure.of(ExitCode.BAD_CONNECTION, "refused"));
+        MemberState state = new MemberState(member, Optional.of(endpoint), status, failure, Duration.ofMillis(2));
+        members.add(new MemberEvidence(name, Optional.of(state), true, host, trouble, findings));
+        return this;
+    }
+
+    private static EndpointStatus status(long leader, String... errors) {
+        ResponseHeader header = new ResponseHeader(CLUSTER, 1, 100, 2);
+        return new EndpointStatus(header, "3.5.30", 20_000, 16_000, leader, 10, 2, 10, false, List.of(errors));
+    }
+
+    private static HostEvidence host(State service, long free) {
+        return new HostEvidence(service, free, Duration.ZERO);
+    }
+
+    private static MemberFindings findings(Optional<DataDirectory> data, String reason, List<String> differences) {
+        return new MemberFindings(
+                data,
+                reason,
+                differences,
+                new CertificateFindings(List.of(), List.of()),
+                new MemberInstallation(EtcdVersion.parse("3.5.30"), 0, List.of(), Optional.empty()),
+                Optional.empty());
+    }
+
+    private static Optional<DataDirectory> data(long term, long index, Optional<String> damage) {
+        return Optional.of(new DataDirectory(log(CLUSTER, term, index), Optional.empty(), damage));
+    }
+
+    private static MemberLog log(long clusterId, long term, long index) {
+        return new MemberLog(
+                1,
+                clusterId,
+                new LogPosition(term, index),
+                term,
+                1,
+                index,
+                false,
+                new LogEnd(Path.of("0.wal"), 0, 0),
+                Optional.empty());
+    }
+
+    /** The database of a cluster that had {@code size} members. */
+    private static MemberDatabase database(int size, boolean ofLearner) {
+        List<Member> members = IntStream.rangeClosed(1, size)
+                .mapToObj(number -> new Member(number, "etcd" + number, List.of(), List.of(), ofLearner && number == 1))
+                .toList();
+        StoredCluster cluster =
+                new StoredCluster(Optional.empty(), 10, 2, members, false, List.of(), Map.of(), List.of(), 0);
+        return new MemberDatabase(10, Optional.empty(), 20_000, cluster);
+    }
+}

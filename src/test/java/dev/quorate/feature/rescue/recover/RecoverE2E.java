@@ -1,0 +1,175 @@
+package dev.quorate.feature.rescue.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.feature.admin.cluster.AdoptE2E;
+import dev.quorate.testing.BuiltProgram;
+import dev.quorate.testing.PlanHashes;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.hosts.HostedCluster;
+import dev.quorate.testing.hosts.TestHosts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cluster on real hosts is rescued by an operator who has no cluster file. */
+@Timeout(600)
+class RecoverE2E {
+    @TempDir
+    private Path builder;
+
+    @TempDir
+    private Path stranger;
+
+    @Test
+    void findsALostQuorumWithNothingButSshAndContinuesInPlace() throws Exception {
+        try (HostedCluster built = HostedCluster.onFreshHosts(builder, 3)) {
+            TestHosts hosts = built.hosts();
+            built.up(HostedCluster.etcd(EtcdBinaries.V3_5).replace("[etcd]", "[etcd, etcdctl]"));
+            built.run("put kept 1");
+            allowSsh(hosts);
+            HostedCluster found = new HostedCluster(stranger, hosts, 3);
+            String assess = "recover --hosts " + built.address(2);
+            assertThat(found.run(assess).output()).contains("etcd: healthy", "etcd1", "etcd3");
+
+            for (String lost : List.of("etcd2", "etcd3")) {
+                hosts.run(lost, "sh", "-c", "systemctl stop etcd && rm -r /var/lib/etcd/member");
+            }
+            hosts.run("etcd3", "systemctl", "stop", "ssh");
+            String adopt = "cluster adopt etcd --hosts " + built.address(2);
+            assertThat(found.console().run(assess.split(" ")).output())
+                    .contains("quorum lost", "do: " + adopt, "recover force-new-cluster --without etcd3");
+
+            found.run(adopt
+                    + " --cacert %1$s/ca.crt --cert %1$s/client.crt --key %1$s/client.key"
+                            .formatted(built.directory().resolve("pki")));
+            assertThat(found.refused("recover force-new-cluster --without etcd3 --in-place etcd2 --yes"))
+                    .contains("etcd2 has no data");
+            String inPlace = "recover force-new-cluster --without etcd3 --in-place etcd1";
+            found.run(inPlace + " --yes --approve " + hashOf(found, inPlace));
+            hosts.run("etcd3", "systemctl", "start", "ssh");
+
+            assertThat(found.run("get kept").output()).isEqualTo("kept\n1\n");
+            assertThat(found.run("member list").output().lines()).hasSize(2).allMatch(line -> line.endsWith("false"));
+            assertThat(hosts.run("etcd1", "sh", "-c", "systemctl cat etcd; ls -R /run/systemd/system; ls /run"))
+                    .doesNotContain("force-new-cluster");
+        }
+    }
+
+    @Test
+    void repairsAHandMadeClusterWithoutTlsAndKeepsItsUrls() throws Exception {
+        try (HostedCluster cluster = rescued("plain")) {
+            assertThat(cluster.run("member list").output()).contains("http://").doesNotContain("https://");
+            assertThat(cluster.hosts()
+                            .run("etcd1", "/usr/local/bin/etcdctl", "--endpoints=127.0.0.1:4001", "get", "kept"))
+                    .contains("kept");
+            assertThat(cluster.console().run("cluster", "lint").output()).contains("the peer port is unencrypted");
+            assertThat(cluster.refused("pki rotate-ca --yes")).contains("use no certificates");
+            assertThat(cluster.run("cluster plan").output()).doesNotContain("restart member");
+            cluster.run("cluster drift");
+            assertHashCoversTheBump(cluster);
+            assertTlsIsNotChangedMemberByMember(cluster);
+        }
+    }
+
+    private void assertHashCoversTheBump(HostedCluster cluster) {
+        cluster.run("snapshot save " + stranger.resolve("saved.db"));
+        String restore = "recover restore " + stranger.resolve("saved.db");
+
+        assertThat(cluster.refused(restore + " --bump-revision 0 --approve " + hashOf(cluster, restore)))
+                .contains("not the approved one");
+    }
+
+    private void assertTlsIsNotChangedMemberByMember(HostedCluster cluster) throws IOException {
+        Path file = stranger.resolve("quorate/clusters/etcd/cluster.yaml");
+        Files.writeString(file, Files.readString(file).replace("peers: none", "peers: auto"));
+
+        for (String line :
+                List.of("cluster up", "cluster upgrade 3.6.16", "recover force-new-cluster --in-place infra2")) {
+            assertThat(cluster.refused(line + " --yes")).contains("one member at a time");
+        }
+        assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");
+    }
+
+    private static String hashOf(HostedCluster cluster, String line) {
+        return PlanHashes.in(cluster.run(line + " --dry-run").output());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "auto", "kubeadm"})
+    void everyRepairWorksOnAHandMadeCluster(String form) throws Exception {
+        try (HostedCluster cluster = rescued(form)) {
+            Path snapshot = stranger.resolve("saved.db");
+            List.of(
+                            "snapshot save " + snapshot,
+                            "del kept",
+                            "recover restore " + snapshot,
+                            "recover member infra3",
+                            "cluster restart --soak 0s",
+                            "snapshot schedule")
+                    .forEach(line -> cluster.run(line + " --yes"));
+
+            assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");
+            assertThat(cluster.run("recover").output()).contains("etcd: healthy");
+        }
+    }
+
+    /** A cluster that was made by hand, has lost two of three disks, and was repaired as {@code recover} advised. */
+    private HostedCluster rescued(String form) throws Exception {
+        HostedCluster cluster = HostedCluster.onFreshHosts(stranger, 3);
+        TestHosts hosts = cluster.hosts();
+        AdoptE2E.madeByHand(builder, hosts, form, EtcdBinaries.V3_5);
+        allowSsh(hosts);
+        String login = form.equals("kubeadm") ? "--cacert ca.crt --cert peer.crt --key peer.key" : "";
+        hosts.run("etcd2", "sh", "-c", "cd /etc/kubernetes/pki/etcd; /usr/local/bin/etcdctl put kept 1 " + login);
+        List.of("etcd1", "etcd3")
+                .forEach(lost -> hosts.run(lost, "sh", "-c", "systemctl disable --now etcd && rm -r /var/lib/etcd/*"));
+
+        cluster.run(advice(cluster, "recover", "--hosts", "deploy@" + cluster.address(1)));
+        cluster.run(advice(cluster, "recover") + " --yes");
+
+        assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");
+        return cluster;
+    }
+
+    private static String advice(HostedCluster cluster, String... line) {
+        String output = cluster.console().run(line).output();
+        assertThat(output).contains("quorum lost");
+        return output.lines()
+                .filter(each -> each.startsWith("do: "))
+                .findFirst()
+                .orElseThrow()
+                .substring("do: ".length());
+    }
+
+    private void allowSsh(TestHosts hosts) throws IOException {
+        new BuiltProgram(stranger)
+                .sshConfig("Host *\n  User root\n  IdentityFile %s\n  UserKnownHostsFile %s\n"
+                        .formatted(hosts.key(), hosts.knownHosts()));
+    }
+
+    @Test
+    @Tag("long")
+    void turnsTlsOnOnlyByARestore() throws Exception {
+        try (HostedCluster cluster = rescued("plain")) {
+            Path file = stranger.resolve("quorate/clusters/etcd/cluster.yaml");
+            Files.writeString(
+                    file,
+                    Files.readString(file).replace("clients: none, peers: none", "clients: mutual, peers: mutual"));
+
+            assertThat(cluster.refused("cluster up --yes")).contains("one member at a time");
+            cluster.run("snapshot save " + stranger.resolve("saved.db"));
+            cluster.run("recover restore --yes " + stranger.resolve("saved.db"));
+
+            assertThat(cluster.run("member list").output()).contains("https://").doesNotContain("http://");
+        }
+    }
+}

@@ -1,0 +1,337 @@
+package dev.quorate.feature.rescue.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.pki.StoreRenewals;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One real cluster goes through one disaster after another, and is repaired each time by what {@code recover} says to type. */
+@Timeout(300)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RecoverIT {
+    private static final String VALUE = "a-value-that-every-member-has";
+
+    @TempDir
+    private static Path home;
+
+    private static LocalCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = LocalCluster.of(home, 3).running(System.getProperty("etcd.version", EtcdBinaries.V3_5));
+        cluster.up();
+        type("cluster up lab --yes; put kept " + VALUE);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    @Order(1)
+    void namesAPrefixThatWasDeletedAlthoughMoreKeysWereCreatedSince() {
+        type(IntStream.range(0, 12).mapToObj(n -> "put '/my app/" + n + "' 1; ").collect(Collectors.joining())
+                + "del '/my app/' --prefix --yes; put later 1; compact 3 --yes");
+        type(IntStream.range(0, 20).mapToObj(n -> "put other/" + n + " 1; ").collect(Collectors.joining()));
+
+        type(advice("healthy") + " --yes");
+
+        assertThat(cluster.missing(List.of("/my app/0", "/my app/11", "later"))).isEmpty();
+    }
+
+    @Test
+    @Order(2)
+    void saysHowFarBackItHasSearchedForDeletions() throws Exception {
+        String limit = "in the last 1000 revisions only";
+        assertThat(type("recover")).doesNotContain(limit);
+
+        try (EtcdClient client = cluster.connect()) {
+            new ParallelWork(32)
+                    .all(Collections.nCopies(1010, PutRequest.of(Bytes.of("busy"), Bytes.of("1"))), client.keys()::put);
+        }
+
+        assertThat(type("recover")).contains(limit);
+    }
+
+    @Test
+    @Order(1)
+    void doesNotJudgeTheClusterInUseByOtherEndpoints() {
+        assertThat(run("recover --endpoints https://127.0.0.1:1").output())
+                .contains("127.0.0.1:1: unknown", "do: recover --hosts 127.0.0.1")
+                .doesNotContain("etcd1");
+    }
+
+    @Test
+    @Order(1)
+    void doesNotReplaceACaThatAllMembersWorkWith() throws Exception {
+        Path pki = cluster.known().pki(Clock.systemUTC()).directory();
+        Path inUse = Files.move(pki, home.resolve("pki-in-use"));
+        try {
+            type("pki init");
+
+            assertThat(run("recover certificates --yes").error())
+                    .anyMatch(line -> line.contains("is not the one in use on etcd1, etcd2, etcd3"));
+        } finally {
+            Files.move(pki, home.resolve("other-pki"));
+            Files.move(inUse, pki);
+        }
+        assertThat(type("get kept")).contains(VALUE);
+    }
+
+    @ParameterizedTest
+    @Order(1)
+    @CsvSource({
+        "snapshot list s3://bucket/etcd, rclone config",
+        "snapshot save s3://bucket/a.db, send it with snapshot copy",
+        "recover restore etcd1:/a.db, fetch it first",
+        "snapshot list pom.xml, is a file",
+        "recover restore a.db --bump-revision=-5, must be from 0",
+        "recover force-new-cluster --from etcd1 --without etcd1, remove it from --without",
+        "recover force-new-cluster --from etcd1 --in-place etcd1, exclude each other",
+        "runbook quorum, quorum-lost"
+    })
+    void saysWhatToTypeInstead(String line, String hint) {
+        assertThat(run(line).error()).anyMatch(each -> each.contains(hint));
+    }
+
+    @Test
+    @Order(2)
+    void rebuildsAMemberThatServesWrongDataButNoOther() throws Exception {
+        cluster.host("etcd2").services().stop("etcd");
+        Path database = cluster.host("etcd2").root().resolve("var/lib/etcd/member/snap/db");
+        Files.writeString(
+                database,
+                Files.readString(database, StandardCharsets.ISO_8859_1).replace(VALUE, VALUE.replace('a', 'b')),
+                StandardCharsets.ISO_8859_1);
+        type("cluster up --yes");
+
+        assertThat(run("recover member etcd1 --yes").error())
+                .anyMatch(line -> line.contains("the other members differ"));
+        type(advice("a member has damaged data") + " --yes");
+
+        assertThat(type("recover; get kept")).contains(VALUE);
+    }
+
+    @Test
+    @Order(2)
+    void rebuildsALeaderThatHasJustCrashed() throws Exception {
+        String leader = cluster.state().leader().orElseThrow().name();
+        cluster.host(leader).services().kill("etcd");
+
+        assertThat(type("recover member " + leader + " --yes; get kept")).contains(VALUE);
+    }
+
+    @Test
+    @Order(2)
+    void findsAndRejoinsAMemberThatWasForcedIntoAClusterWithTheSameId() throws Exception {
+        String id = Long.toHexString(cluster.state().clusterId());
+        Host host = cluster.host("etcd3");
+        Path configuration = host.root().resolve("etc/etcd/etcd.conf.yml");
+        // Out of reach of the others, which would exit when it tells them that they were removed.
+        Files.writeString(
+                configuration,
+                Files.readString(configuration).replaceAll("(listen-peer-urls.*:)\\d+", "$1" + 0)
+                        + "force-new-cluster: true\n");
+        host.services().restart("etcd");
+        new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofSeconds(1))
+                .until(() -> run("recover").output().contains(id + ": etcd3"));
+
+        assertThat(run("recover").output()).contains(id + ": etcd1, etcd2", id + ": etcd3");
+        type(advice("split: the members belong to different clusters") + " --yes");
+
+        assertThat(type("recover; get kept")).contains("healthy", VALUE);
+        assertThat(configuration).content().doesNotContain("force-new-cluster");
+    }
+
+    @Test
+    @Order(2)
+    @Tag("long")
+    void rejoinsTheMembersThatAForcedMemberHasRemoved() throws Exception {
+        Host host = cluster.host("etcd3");
+        Path configuration = host.root().resolve("etc/etcd/etcd.conf.yml");
+        String usual = Files.readString(configuration);
+        Files.writeString(configuration, usual + "force-new-cluster: true\n");
+        host.services().restart("etcd");
+        new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofSeconds(1))
+                .until(() -> run("recover").output().contains("or: recover member etcd2"));
+        Files.writeString(configuration, usual);
+
+        assertThat(type("recover member etcd1 --yes; recover member etcd2 --yes; recover; get kept"))
+                .contains("healthy", VALUE);
+    }
+
+    @Test
+    @Order(2)
+    void recommendsTheLineThatContinuesAnInterruptedRestore() throws Exception {
+        Path file = home.resolve("my backup.db");
+        String line = "recover restore " + Quoting.of(file.toString()) + " --bump-revision 5000";
+        type("snapshot save '" + file + "'");
+
+        interrupt(line, "restore snapshot on .*: done");
+        assertThat(type("recover")).contains("lab: healthy", "no data was replaced yet", "only if you still want it");
+        assertThat(run("doctor --period 1ms --no-hosts").output())
+                .contains("a recovery of this cluster was interrupted");
+        for (String note : List.of("stop member on .*: done", "stage .*: replace data", "replace data on .*: done")) {
+            interrupt(line, note);
+            assertThat(advice("a recovery is not complete")).isEqualTo(line);
+        }
+        assertThat(run("doctor").error()).anyMatch(each -> each.contains("a recovery was interrupted"));
+        interrupt(line, "stage .*: verify cluster");
+        type("put since 1");
+        Path moved = Files.move(file, home.resolve("moved.db"));
+        assertThat(type("recover")).contains("cannot be continued").doesNotContain("do: ");
+        Files.move(moved, file);
+        type(advice("a recovery is not complete") + " --yes");
+
+        assertThat(cluster.missing(List.of("kept", "since"))).isEmpty();
+        assertThat(type("recover")).doesNotContain("interrupted");
+    }
+
+    /** Ends {@code line} in the step that prints a note beginning with {@code pattern}. The other hosts complete that stage. */
+    private static void interrupt(String line, String pattern) {
+        AtomicBoolean reached = new AtomicBoolean();
+        Program console = console().noting(note -> {
+            if (note.matches(pattern + ".*")) {
+                reached.set(true);
+                throw new IllegalStateException("the console has died");
+            }
+        });
+        assertThat(console.run("-c", line + " --yes").status()).isNotZero();
+        assertThat(reached).isTrue();
+    }
+
+    @Test
+    @Order(3)
+    @Tag("long")
+    void replacesACaWhoseKeyIsLostOnlyIfToldTo() throws Exception {
+        PkiStore past = cluster.known().pki(Clock.offset(Clock.systemUTC(), Duration.ofDays(-4000)));
+        expireAll(past);
+        Files.delete(past.authorityKeyFile());
+
+        assertThat(run("recover certificates --yes").error()).anyMatch(line -> line.contains("--new-ca"));
+        assertThat(type("recover certificates --new-ca --yes; get kept")).contains(VALUE);
+    }
+
+    @Test
+    @Order(4)
+    void renewsAnExpiredCaWithItsKey() throws Exception {
+        PkiStore past = cluster.known().pki(Clock.offset(Clock.systemUTC(), Duration.ofDays(-4000)));
+        Certificate before = past.authorityCertificate();
+        expireAll(past);
+
+        assertThat(type(advice("certificates have expired") + " --yes; get kept"))
+                .contains(VALUE);
+        assertThat(past.authorityHasKeyOf(before)).isTrue();
+    }
+
+    @Test
+    @Order(5)
+    void letsRootInAgain() {
+        type("user add root:forgotten; user grant-role root root");
+        try (EtcdClient client = cluster.connect()) {
+            client.access().enable();
+        }
+
+        assertThat(run("recover --user root:guessed").output()).contains("or: recover auth");
+        assertThat(advice("etcd refuses this user")).isEqualTo("recover --user root");
+        type("recover auth --new-password-env NEW --yes");
+
+        assertThat(type("cluster up --yes --user root:remembered; get kept --user root:remembered"))
+                .contains(VALUE);
+        assertThat(run("get kept").status()).isNotZero();
+        assertThat(cluster.known().home().directory()).isDirectoryNotContaining("glob:**.pem");
+    }
+
+    @Test
+    @Order(6)
+    void restoresTheNewestUndamagedSnapshotWithItsUsersOnANewHost() throws Exception {
+        Path damaged = cluster.known().home().directory().resolve("snapshots/damaged.db");
+        assertThat(type("snapshot save --user root:remembered; status --user root:remembered"))
+                .containsPattern("last snapshot on this machine: \\w+ ago");
+        Files.write(damaged, new byte[4096 + 32]);
+        cluster.close();
+        for (NodeSpec member : cluster.known().spec().members()) {
+            Host host = cluster.host(member.name());
+            host.files().delete(host.root().resolve("var"));
+        }
+        String address = cluster.known().member("etcd1").address() + "9";
+
+        type(advice("data lost") + " --host etcd1=" + address + " --yes");
+
+        assertThat(type("get kept --user root:remembered; endpoint status --user root:remembered"))
+                .contains(VALUE, address);
+        assertThat(run("get kept").status()).isNotZero();
+    }
+
+    private static void expireAll(PkiStore past) throws InterruptedException {
+        var renewals = new StoreRenewals(past);
+        renewals.renew(renewals.renewAuthority(past.authority(PkiStore.NO_PASSPHRASE)), past.certificates(), false);
+        for (NodeSpec member : cluster.known().spec().members()) {
+            cluster.install(member);
+        }
+        cluster.close();
+        cluster.host("etcd1").services().start("etcd");
+    }
+
+    /** The command that {@code recover} recommends. */
+    private static String advice(String condition) {
+        String said = run("recover").output();
+        assertThat(said).contains("lab: " + condition, "do: ");
+        return said.lines()
+                .filter(line -> line.startsWith("do: "))
+                .findFirst()
+                .orElseThrow()
+                .substring("do: ".length());
+    }
+
+    private static String type(String lines) {
+        Program.Result result = run(lines);
+        assertThat(result.status())
+                .as("%s%n%s%s", lines, result.output(), String.join("\n", result.error()))
+                .isZero();
+        return result.output();
+    }
+
+    private static Program.Result run(String lines) {
+        return console().run("-c", lines);
+    }
+
+    private static Program console() {
+        return new Program(home).with("NEW", "remembered").findingEtcd();
+    }
+}

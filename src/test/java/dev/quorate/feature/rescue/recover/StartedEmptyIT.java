@@ -1,0 +1,90 @@
+package dev.quorate.feature.rescue.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.testing.LocalCluster;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members lose their data at the same time and are started again, as systemd does, so that they create an empty cluster. */
+@Timeout(300)
+class StartedEmptyIT {
+
+    @TempDir
+    private Path home;
+
+    private LocalCluster cluster;
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void theKeysComeBackFromTheLastMemberThatHasThemOrElseFromASnapshot() throws Exception {
+        cluster = LocalCluster.of(home, 3);
+        cluster.up();
+        run("cluster up lab --yes;" + "put kept 1;".repeat(30) + "get kept --endpoints "
+                + cluster.settings().endpoints().getFirst());
+
+        cluster.host("etcd1").services().stop("etcd");
+        startEmpty("etcd2", "etcd3");
+        assertThat(run("cluster up lab --yes").error())
+                .anyMatch(line -> line.contains("etcd1 has writes that the cluster lacks"));
+        assertThat(cluster.host("etcd1").services().status("etcd").alive()).isFalse();
+        followAdvice("recover force-new-cluster --from etcd1");
+        startEmpty("etcd1", "etcd2", "etcd3");
+        followAdvice("recover restore survivor-");
+    }
+
+    private void followAdvice(String beginning) {
+        Program.Result assessed = run("recover");
+        assertThat(assessed.status()).isNotZero();
+        assertThat(assessed.output()).contains("lab: data lost", "do: " + beginning);
+
+        Program.Result repaired = run(assessed.output().replaceFirst("(?s).*\ndo: ([^\n]+).*", "$1 --yes; recover"));
+
+        assertThat(repaired.output()).as("%s", repaired.error()).contains("lab: healthy");
+        assertThat(cluster.missing(List.of("kept"))).isEmpty();
+    }
+
+    private void startEmpty(String... members) throws InterruptedException {
+        List<Node> nodes = cluster.known().layouts(member -> cluster.host(member.name())).stream()
+                .map(NodeLayout::node)
+                .filter(node -> List.of(members).contains(node.name()))
+                .toList();
+        for (Node node : nodes) {
+            node.host().services().kill(node.service());
+            node.host().files().delete(node.data());
+        }
+        for (Node node : nodes) {
+            node.host().services().start(node.service());
+        }
+        boolean started = cluster.etcd().patience().until(() -> {
+            try (EtcdClient client = cluster.connect()) {
+                return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                        && state.members().stream()
+                                        .filter(member -> member.healthy()
+                                                && member.member().started())
+                                        .count()
+                                == members.length;
+            }
+        });
+        assertThat(started).isTrue();
+    }
+
+    private Program.Result run(String lines) {
+        return new Program(home).findingEtcd().run("-c", lines);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.change.snapshot.VerifiedSnapshot;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ClientAdviceTest {
+
+    @Test
+    void namesWhatMustBeRestartedByTheKeys() {
+        assertThat(advice(false, "/registry/pods/", "/service/db/"))
+                .hasSize(2)
+                .first()
+                .asString()
+                .contains("restart every kube-apiserver");
+        assertThat(advice(false, "app/")).isEmpty();
+    }
+
+    @Test
+    void saysWhosePasswordsCount() {
+        assertThat(advice(true)).singleElement().asString().contains("passwords of the restored data");
+    }
+
+    private static List<String> advice(boolean authentication, String... prefixes) {
+        return new ClientAdvice(new VerifiedSnapshot(
+                        Path.of("a.db"),
+                        "0".repeat(64),
+                        Instant.EPOCH,
+                        7,
+                        9,
+                        4096,
+                        Optional.empty(),
+                        authentication,
+                        List.of(prefixes).stream().map(Bytes::of).toList()))
+                .lines();
+    }
+}

@@ -1,0 +1,37 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.change.snapshot.RestoreTool;
+import dev.quorate.testing.FakeHost;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HostRestoreToolsTest {
+
+    private static final Path FREE = Path.of("/var/lib/etcd.restored-now");
+
+    @TempDir
+    private Path cache;
+
+    /** etcdutl 3.5.9 cannot raise the revision, and that of the other hosts does. */
+    @Test
+    void copiesAToolWhereTheInstalledOneWouldRestoreOtherRevisions() throws Exception {
+        EtcdBinaries binaries = new EtcdBinaries(new FakeHost("here"), Map.of("QUORATE_CACHE", cache.toString()));
+        Path release = Files.createDirectories(binaries.place(TestNode.VERSION, "amd64"));
+        Files.writeString(release.resolve("etcdutl"), "");
+        FakeHost host = new FakeHost("etcd1")
+                .withFile(Path.of("/usr/local/bin/etcdutl"), "", FileAccess.PROGRAM)
+                .answering("env ETCDCTL_API=3 /usr/local/bin/etcdutl version", "etcdutl version: 3.5.9\n")
+                .answering("env ETCDCTL_API=3 " + FREE + "/etcdutl version", "etcdutl version: 3.5.30\n");
+
+        RestoreTool tool = new HostRestoreTools(binaries).on(TestNode.on(host, Path.of("/var/lib/etcd")), FREE);
+
+        assertThat(tool).isEqualTo(new RestoreTool(FREE.resolve("etcdutl"), TestNode.VERSION));
+    }
+}

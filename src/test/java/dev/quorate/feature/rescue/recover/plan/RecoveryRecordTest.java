@@ -1,0 +1,80 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.change.home.ClusterHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RecoveryRecordTest {
+
+    private static final Instant NOW = Instant.parse("2026-12-18T03:00:00Z");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void theSameRecoveryGoesOnWithItsToken() throws IOException {
+        RecoveryRecord interrupted = fresh(NOW, "restore a.db", "first");
+        keep(interrupted.text());
+
+        assertThat(of(fresh(NOW.plusSeconds(60), "restore a.db", "second"))).isEqualTo(interrupted);
+    }
+
+    @Test
+    void anotherRecoveryBeginsAnew() throws IOException {
+        keep(fresh(NOW, "restore a.db", "first").text());
+        RecoveryRecord other = fresh(NOW, "restore b.db", "second");
+        RecoveryRecord late = fresh(NOW.plus(Duration.ofDays(2)), "restore a.db", "third");
+
+        assertThat(of(other)).isEqualTo(other);
+        assertThat(of(late)).isEqualTo(late);
+    }
+
+    @Test
+    void anIncompleteRecordIsIgnored() throws IOException {
+        keep("1766026800\nrestore a.db\n");
+        RecoveryRecord fresh = fresh(NOW, "restore a.db", "second");
+
+        assertThat(of(fresh)).isEqualTo(fresh);
+    }
+
+    @Test
+    void aDamagedRecordIsIgnored() throws IOException {
+        keep("garbage\n".repeat(9));
+
+        assertThat(RecoveryRecord.read(new ClusterHome(directory))).isEmpty();
+    }
+
+    private RecoveryRecord of(RecoveryRecord fresh) {
+        return RecoveryRecord.of(new ClusterHome(directory), fresh);
+    }
+
+    private static RecoveryRecord fresh(Instant begun, String subject, String token) {
+        return new RecoveryRecord(
+                begun,
+                subject,
+                "mark",
+                token,
+                false,
+                new RecoveryRequest(
+                        Optional.of(Path.of("/a b\n+%.db")),
+                        Optional.of("etcd1"),
+                        Optional.empty(),
+                        5,
+                        Set.of("etcd3", "etcd2")));
+    }
+
+    private void keep(String text) throws IOException {
+        Path file = RecoveryRecord.file(new ClusterHome(directory));
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+}

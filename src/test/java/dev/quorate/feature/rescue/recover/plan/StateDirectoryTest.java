@@ -1,0 +1,29 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.local.LocalHost;
+import dev.quorate.adapter.remote.local.Supervisor;
+import dev.quorate.base.time.Sleeper;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StateDirectoryTest {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void staysOnTheFileSystemThatASymbolicLinkLeadsTo() throws Exception {
+        Path disk = Files.createDirectory(directory.toRealPath().resolve("disk"));
+        Path link = Files.createSymbolicLink(directory.resolve("etcd"), disk);
+        Host host = new LocalHost("etcd1", new Supervisor(Map.of(), Sleeper.real()));
+
+        assertThat(StateDirectory.of(TestNode.on(host, link), "now"))
+                .containsExactly(new StateDirectory(disk, false, "now"));
+    }
+}

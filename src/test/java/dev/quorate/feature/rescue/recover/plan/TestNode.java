@@ -1,0 +1,34 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.change.binary.InstalledEtcd;
+import dev.quorate.change.node.Node;
+import dev.quorate.model.nodeconfig.ConfigurationForm;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** A member whose data is recovered. */
+final class TestNode {
+
+    static final EtcdVersion VERSION = new EtcdVersion(3, 5, 30);
+
+    private TestNode() {}
+
+    static Node on(Host host, Path data) {
+        return on(host, NodeSettings.NONE.with(Setting.DATA_DIR, data));
+    }
+
+    static Node on(Host host, NodeSettings settings) {
+        return new Node(
+                "etcd1",
+                host,
+                "etcd.service",
+                new InstalledEtcd(Path.of("/usr/local/bin/etcd"), VERSION),
+                new Node.Configuration(ConfigurationForm.YAML_FILE, Path.of("/etc/etcd/etcd.yaml"), settings),
+                Optional.empty(),
+                true);
+    }
+}

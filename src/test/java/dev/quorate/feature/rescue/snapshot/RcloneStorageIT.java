@@ -1,0 +1,59 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.local.LocalHost;
+import dev.quorate.adapter.remote.local.Supervisor;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.snapshot.KeptSnapshot;
+import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.change.snapshot.SnapshotFolder;
+import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.format.snapshot.TinyDatabase;
+import dev.quorate.session.QuorateHome;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Copies snapshots with the real rclone. Its backend for local files stands in for a bucket. */
+class RcloneStorageIT {
+
+    private final Host here = new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real()));
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void copiesListsAndDeletesSnapshotsWithTheirManifests() throws Exception {
+        Assumptions.assumeTrue(
+                here.run(ShellCommand.reads("env", "rclone", "version")).succeeded(), "rclone is not installed");
+        QuorateHome home = new QuorateHome(directory.resolve("home"));
+        SnapshotStorage bucket = new RcloneStorage(here, ":local:" + directory.resolve("bucket"), home);
+        Path file = Files.write(directory.resolve("a [1].db"), TinyDatabase.snapshot());
+        Files.writeString(
+                SnapshotFolder.manifest(file),
+                "{\"saved\":\"2026-01-01T00:00:00Z\",\"cluster\":\"prod\",\"size\":%d,\"sha256\":\"%s\"}"
+                        .formatted(Files.size(file), new SnapshotFile(file).checkedDigest()));
+        var original = new SnapshotLocations.Found(new LocalStorage(directory), KeptSnapshot.of(file));
+        SnapshotCopier copier = new SnapshotCopier(home);
+
+        copier.copy(original, bucket);
+        copier.copy(original, bucket);
+        List<KeptSnapshot> listed = bucket.newestFirst();
+        copier.copy(
+                new SnapshotLocations.Found(bucket, listed.getFirst()), new LocalStorage(directory.resolve("back")));
+        bucket.deleteAll(listed);
+
+        assertThat(listed).extracting(KeptSnapshot::cluster).containsExactly("prod");
+        assertThat(directory.resolve("back/a [1].db")).hasSameBinaryContentAs(file);
+        assertThat(directory.resolve("back/a [1].db.json")).exists();
+        assertThat(directory.resolve("bucket")).isEmptyDirectory();
+    }
+}

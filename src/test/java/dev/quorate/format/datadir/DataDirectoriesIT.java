@@ -1,0 +1,116 @@
+package dev.quorate.format.datadir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import dev.quorate.testing.etcd.EtcdServer;
+import dev.quorate.testing.etcd.Shell;
+import java.io.RandomAccessFile;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Reads what real members leave behind when they are killed. */
+class DataDirectoriesIT {
+
+    private static final int WRITES = 20;
+
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7})
+    void readsWhatAKilledMemberHasStored(String version) throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(version).start()) {
+            EtcdServer server = etcd.server(0);
+            etcd.awaitVersions();
+            for (int i = 0; i < WRITES; i++) {
+                etcdctl(etcd, version, "put", "key" + i, "value");
+            }
+            String status = etcdctl(etcd, version, "endpoint", "status", "--write-out=fields");
+            server.kill();
+
+            DataDirectory found =
+                    DataDirectories.local().read(server.dataDirectory()).orElseThrow();
+
+            assertThat(status)
+                    .contains("\"ClusterID\" : " + Long.toUnsignedString(found.clusterId()))
+                    .contains("\"MemberID\" : " + Long.toUnsignedString(found.memberId()))
+                    .contains("\"RaftIndex\" : " + found.lastIndex())
+                    .contains("\"RaftTerm\" : " + found.lastTerm());
+            assertThat(found.startable()).isTrue();
+            assertThat(found.highestRevision()).isGreaterThanOrEqualTo(1 + WRITES);
+            MemberDatabase database = found.database().orElseThrow();
+            assertThat(database.cluster().members()).extracting(Member::name).containsExactly("etcd1");
+            assertThat(database.storageVersion().map(EtcdVersion::minorVersion))
+                    .isEqualTo(EtcdVersion.parse(version)
+                            .filter(etcdVersion -> etcdVersion.minor() >= 6)
+                            .map(EtcdVersion::minorVersion));
+        }
+    }
+
+    /** The two others stop before the leader can send them the last write, so the leader never learns that it is committed. */
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7})
+    void aNewClusterKeepsTheEntriesThatAreCommittedByHand(String version) throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(version).members(3).start()) {
+            etcdctl(etcd, version, "put", "before", "value");
+            EtcdServer leader = leader(etcd, version);
+            etcd.servers().stream().filter(server -> server != leader).forEach(EtcdServer::kill);
+            assertThatThrownBy(() -> Shell.run(
+                            etcd.directory(),
+                            List.of(
+                                    EtcdBinaries.etcdctl(version).toString(),
+                                    "--endpoints=" + leader.authority(),
+                                    "--command-timeout=300ms",
+                                    "put",
+                                    "last",
+                                    "value")))
+                    .isInstanceOf(IllegalStateException.class);
+            leader.kill();
+            MemberLog log = DataDirectories.local()
+                    .read(leader.dataDirectory())
+                    .orElseThrow()
+                    .log();
+            assertThat(log.commitIndex()).isLessThan(log.last().index());
+
+            try (var file = new RandomAccessFile(log.end().file().toFile(), "rw")) {
+                file.seek(log.end().position());
+                file.write(log.commitOfAll());
+            }
+            leader.startWith("--force-new-cluster");
+            leader.awaitHealthy();
+
+            assertThat(Shell.run(
+                            etcd.directory(),
+                            List.of(
+                                    EtcdBinaries.etcdctl(version).toString(),
+                                    "--endpoints=" + leader.authority(),
+                                    "get",
+                                    "",
+                                    "--prefix",
+                                    "--keys-only")))
+                    .contains("before", "last");
+        }
+    }
+
+    private static EtcdServer leader(EtcdCluster etcd, String version) {
+        String status = etcdctl(etcd, version, "endpoint", "status", "--write-out=simple");
+        String endpoint =
+                status.lines().filter(line -> line.contains("true")).findFirst().orElseThrow();
+        return etcd.servers().stream()
+                .filter(server -> endpoint.contains(server.authority()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String etcdctl(EtcdCluster etcd, String version, String... words) {
+        List<String> line =
+                new ArrayList<>(List.of(EtcdBinaries.etcdctl(version).toString()));
+        line.addAll(List.of(words));
+        line.addAll(etcd.etcdctlFlags());
+        return Shell.run(etcd.directory(), line);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.quorate.kernel.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PlanLogTest {
+
+    private final List<String> lines = new ArrayList<>();
+    private final PlanRunner runner = new PlanRunner(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC), 4);
+
+    @Test
+    void tellsWhatWasChangedAndNothingElse() {
+        runner.run(
+                plan(
+                        Stage.of(step("a", StepState.done())),
+                        new Stage(
+                                "set the stones",
+                                Stage.Order.ONE_BY_ONE,
+                                List.of(
+                                        step("b", StepState.needed("is missing"), StepState.done()),
+                                        step("c", StepState.done()),
+                                        step("d", StepState.needed("is missing"), StepState.done())))),
+                new PlanLog(lines::add));
+
+        assertThat(lines)
+                .containsExactly("set the stones: b, d (0.0 s)", "moving stones: done, 2 steps made changes (0.0 s)");
+    }
+
+    @Test
+    void saysWhenThereWasNothingToDo() {
+        runner.run(plan(Stage.of(step("a", StepState.done()))), new PlanLog(lines::add));
+
+        assertThat(lines).containsExactly("moving stones: already up to date");
+    }
+
+    @Test
+    void doesNotCallAllAsItShouldBeWhereAStepLeftSomethingToTheOperator() {
+        runner.run(
+                plan(Stage.of(step("a", StepState.leaving("there", List.of("it wears moss"))))),
+                new PlanLog(lines::add));
+
+        assertThat(lines)
+                .containsExactly(
+                        "warning: a: it wears moss",
+                        "moving stones: nothing changed; the warnings need your attention");
+    }
+
+    @Test
+    void showsWhatWouldBeChanged() {
+        runner.preview(
+                plan(
+                        Stage.of(step(
+                                "a",
+                                StepState.needed("is different", List.of(Change.removed("old"), Change.added("new"))))),
+                        Stage.of(step("b", StepState.unknownUntil("find the stone")))),
+                new PlanLog(lines::add));
+
+        assertThat(lines)
+                .containsExactly(
+                        "would set the stone on a: is different",
+                        "    - old",
+                        "    + new",
+                        "would set the stone on b: known only after 'find the stone'",
+                        "moving stones: dry run: nothing changed");
+    }
+
+    private static Step step(String target, StepState... findings) {
+        return new RecordedStep(target, new ArrayList<>(), findings);
+    }
+
+    private static Plan plan(Stage... stages) {
+        return new Plan("moving stones", "push again", List.of(stages));
+    }
+}

@@ -1,0 +1,83 @@
+package dev.quorate.kernel.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.base.failure.OperatorException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PlanProgressTest {
+
+    private static final Clock CLOCK = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
+
+    @Test
+    void announcesEachStageThatChangesSomethingWithItsNumberItsHostsAndWhatIsLeft() {
+        List<String> events = new ArrayList<>();
+        StepState missing = StepState.needed("missing");
+        List<Stage> stages = List.of(
+                stage("check hosts", new RecordedStep("etcd1", events, StepState.done())),
+                stage(
+                        "install",
+                        new RecordedStep("etcd1", events, missing, StepState.done()),
+                        new RecordedStep("etcd2", events, missing, StepState.done())),
+                stage("start", new RecordedStep("etcd1", events, missing, StepState.done())));
+        List<String> lines = new ArrayList<>();
+
+        try (PlanProgress progress = new PlanProgress(lines::add, CLOCK)) {
+            new PlanRunner(CLOCK, 1).run(new Plan("cluster up", "run it again", stages), progress);
+        }
+
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("stage "))
+                .containsExactly(
+                        "stage 2 of 3: install on etcd1, etcd2 (0 s so far, then start)",
+                        "stage 3 of 3: start on etcd1 (0 s so far, the last)");
+    }
+
+    @Test
+    void countsTheStagesOfAFailedBranchThatAreLeftOut() {
+        List<String> events = new ArrayList<>();
+        StepState missing = StepState.needed("missing");
+        StepState refused = StepState.blocked("no room", "make some");
+        List<Stage> stages = List.of(
+                stage("install", new RecordedStep("etcd1", events, refused)).inBranch("etcd1"),
+                stage("start", new RecordedStep("etcd1", events)).inBranch("etcd1"),
+                stage("save", new RecordedStep("etcd2", events, missing, StepState.done())));
+        List<String> lines = new ArrayList<>();
+
+        try (PlanProgress progress = new PlanProgress(lines::add, CLOCK)) {
+            Plan plan = new Plan("cluster up", "run it again", stages);
+            assertThatThrownBy(() -> new PlanRunner(CLOCK, 1).run(plan, progress))
+                    .isInstanceOf(OperatorException.class);
+        }
+
+        assertThat(lines).contains("stage 3 of 3: save on etcd2 (0 s so far, the last)");
+    }
+
+    @Test
+    void showsAWarningOfSeveralHostsOnce() {
+        StepState limited = StepState.done("enabled", List.of("the limit is not in effect"));
+        Stage stage = stage(
+                "write unit",
+                new RecordedStep("etcd1", new ArrayList<>(), limited),
+                new RecordedStep("etcd2", new ArrayList<>(), limited));
+        List<String> lines = new ArrayList<>();
+
+        try (PlanProgress progress = new PlanProgress(lines::add, CLOCK)) {
+            new PlanRunner(CLOCK, 1).run(new Plan("cluster up", "run it again", List.of(stage)), progress);
+        }
+
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("warning"))
+                .containsExactly("warning: etcd1, etcd2: the limit is not in effect");
+    }
+
+    private static Stage stage(String title, Step... steps) {
+        return new Stage(title, Stage.Order.ONE_BY_ONE, List.of(steps));
+    }
+}

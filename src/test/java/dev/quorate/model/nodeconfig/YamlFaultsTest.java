@@ -1,0 +1,89 @@
+package dev.quorate.model.nodeconfig;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Faults of members' YAML, worded; that they are etcd's is for {@code EtcdYamlIT}. */
+class YamlFaultsTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        inital-cluster: x                | line 1: etcd does not know inital-cluster and silently ignores it: did you mean initial-cluster?
+        initial_cluster: x               | line 1: etcd does not know initial_cluster and silently ignores it: did you mean initial-cluster?
+        peer-cert-file: x                | line 1: etcd does not know peer-cert-file and silently ignores it: write cert-file below peer-transport-security
+        client-transport-security: {name: x} | line 1: etcd does not know client-transport-security.name and silently ignores it: write name at the top level
+        zzz: x                           | line 1: etcd does not know zzz and silently ignores it
+        initial-cluster-token: 7         | line 1: initial-cluster-token is a number, 7 where etcd wants text, so it does not start: put it in quotes
+        name: on                         | line 1: name is true or false to YAML, on where etcd wants text, so it does not start: put it in quotes
+        pre-vote: "true"                 | line 1: pre-vote is text, true where etcd wants true or false, so it does not start: write it without quotes
+        grpc-keepalive-interval: 5s      | line 1: grpc-keepalive-interval is text, 5s where etcd wants a number of nanoseconds, so it does not start: write 5000000000 for 5 s
+        listen-client-urls: [a]          | line 1: listen-client-urls is a list where etcd wants text, so it does not start: write one,two
+        log-outputs: stderr              | line 1: log-outputs is text, stderr where etcd wants a list such as [one, two], so it does not start: write [one, two]
+        enable-v2: true                  | line 1: etcd 3.6 does not know enable-v2 and silently ignores it
+        """)
+    void everyFaultIsReportedWithItsLine(String text, String fault) {
+        assertThat(read(text).faults()).containsExactly(fault);
+    }
+
+    @Test
+    void keysGivenAgainAndWhatFollowsTheFirstDocumentAreReported() {
+        FoundSettings found = read("name: a\nname: b\n---\nname: c\n");
+
+        assertThat(found.settings().get(Setting.NAME)).contains("b");
+        assertThat(found.faults())
+                .containsExactly(
+                        "line 2: name is given twice; the last counts",
+                        "etcd reads the file up to the second \"---\" only");
+    }
+
+    @Test
+    void capitalLettersAreAsGoodAsSmallOnesToEtcd() {
+        assertThat(read("Name: a\nINITIAL-CLUSTER-TOKEN: t\n").settings())
+                .isEqualTo(NodeSettings.NONE.with(Setting.NAME, "a").with(Setting.INITIAL_CLUSTER_TOKEN, "t"));
+    }
+
+    @Test
+    void numbersThatAreNoneKeepEtcdFromStartingWhereverTheyStand() {
+        assertThat(read("name: .inf\n").faults())
+                .containsExactly(
+                        "line 1: name has .inf, which YAML takes for a number without end or for none, so etcd does"
+                                + " not start: put it in quotes");
+        assertThat(read("name: .info\n").faults()).isEmpty();
+        assertThat(read("name: '.inf'\n").faults()).isEmpty();
+    }
+
+    @Test
+    void aQuotaBelowZeroIsNone() {
+        assertThat(read("quota-backend-bytes: -1\n"))
+                .isEqualTo(read("quota-backend-bytes: -0x1\n"))
+                .extracting(found -> found.settings().get(Setting.QUOTA_BACKEND_BYTES))
+                .isEqualTo(Optional.of("-1"));
+    }
+
+    @Test
+    void anAliasIsWhatItsAnchorIs() {
+        assertThat(read("data-dir: &folder /srv/a\nname: *folder\n").settings().get(Setting.NAME))
+                .contains("/srv/a");
+        assertThatThrownBy(() -> read("name: *folder\n"))
+                .hasMessage(
+                        "etcd.yml is not YAML that etcd would read: line 1: nothing above it has the anchor &folder");
+    }
+
+    @Test
+    void aTabIsCalledATab() {
+        assertThatThrownBy(() -> read("name: a\nclient-transport-security:\n\tcert-file: x\n"))
+                .hasMessage(
+                        "etcd.yml is not YAML that etcd would read: line 3: a tab indents it; YAML takes spaces only");
+    }
+
+    private static FoundSettings read(String text) {
+        return new ConfigurationReader(path -> Optional.empty(), Optional.of(new EtcdVersion(3, 6, 16)))
+                .read("etcd.yml", text);
+    }
+}

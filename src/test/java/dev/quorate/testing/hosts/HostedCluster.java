@@ -1,0 +1,150 @@
+package dev.quorate.testing.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.testing.BuiltProgram;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.WriteLoad;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The cluster {@code prod} on the test hosts, changed by typed lines.
+ *
+ * @param home the operator's home directory, as {@link BuiltProgram} has it
+ * @param size the number of hosts that members may be on
+ */
+public record HostedCluster(Path home, TestHosts hosts, int size) implements AutoCloseable {
+
+    /** What is done to the cluster. */
+    @FunctionalInterface
+    public interface Action {
+        void run() throws Exception;
+    }
+
+    public static HostedCluster onFreshHosts(Path home, int size) {
+        return new HostedCluster(home, TestHosts.fresh(size), size);
+    }
+
+    /** The section of a cluster file that installs etcd {@code version} from this machine. */
+    public static String etcd(String version) {
+        return "etcd: {version: %s, source: %s, programs: [etcd]}\n"
+                .formatted(version, EtcdBinaries.etcd(version).getParent());
+    }
+
+    /** Builds the members etcd1 to etcd3, with {@code settings} in the cluster file. */
+    public void up(String settings) throws IOException {
+        StringBuilder text = new StringBuilder("name: prod\ntoken: hosted-cluster\nmembers:\n");
+        for (String name : List.of("etcd1", "etcd2", "etcd3")) {
+            text.append("  - {name: %s, address: %s}\n".formatted(name, hosts.address(name)));
+        }
+        text.append("ssh: {user: root, identity: %s, known-hosts: %s}\n".formatted(hosts.key(), hosts.knownHosts()));
+        Files.createDirectories(directory());
+        Files.writeString(file(), text + settings);
+        run("cluster up prod --yes");
+    }
+
+    public Path directory() {
+        return home.resolve("quorate/clusters/prod");
+    }
+
+    Path file() {
+        return directory().resolve("cluster.yaml");
+    }
+
+    public void edit(String old, String replacement) throws IOException {
+        assertThat(file()).content().contains(old);
+        Files.writeString(file(), Files.readString(file()).replace(old, replacement));
+    }
+
+    /** The address of the host with this number. */
+    public String address(int host) {
+        return hosts.address("etcd" + host);
+    }
+
+    public List<String> hostNames() {
+        return hosts.names().subList(0, size);
+    }
+
+    public Program console() {
+        return console(home);
+    }
+
+    static Program console(Path home) {
+        return new Program(home.resolve("quorate"))
+                .with("HOME", home.toString())
+                .with(
+                        "QUORATE_CACHE",
+                        EtcdBinaries.etcd(EtcdBinaries.V3_5)
+                                .resolve("../../..")
+                                .normalize()
+                                .toString());
+    }
+
+    /** Runs a line that must succeed. */
+    public Program.Result run(String line) {
+        Program.Result result = console().run(line.split(" "));
+        assertThat(result.status())
+                .as("%s%n%s%s", line, result.output(), String.join("\n", result.error()))
+                .isZero();
+        return result;
+    }
+
+    /** Runs a line that must fail, and returns its standard error. */
+    public String refused(String line) {
+        Program.Result result = console().run(line.split(" "));
+        assertThat(result.status()).as(line).isNotZero();
+        return String.join("\n", result.error());
+    }
+
+    /** Runs {@code line} while one client writes. See {@link #underLoad(String, EtcdSettings, int, Action)}. */
+    public WriteLoad.Figures underLoad(String line) throws Exception {
+        return underLoad(line, client(), 1, () -> run(line));
+    }
+
+    /** Checks that {@code change} loses neither an acknowledged write nor the quorum, and prints what the clients saw. */
+    public WriteLoad.Figures underLoad(String title, EtcdSettings client, int clients, Action change) throws Exception {
+        try (WriteLoad load = new WriteLoad(client, clients)) {
+            change.run();
+            WriteLoad.Figures figures = load.end();
+            System.out.println(title + ": " + figures);
+            assertThat(figures.lost()).as("lost writes").isZero();
+            assertThat(figures.withoutQuorum()).as("states without a quorum").isEmpty();
+            return figures;
+        }
+    }
+
+    public void assertNoDrift() {
+        run("cluster drift prod");
+    }
+
+    /** A client with the operator's certificate. */
+    public EtcdSettings client() {
+        Path pki = directory().resolve("pki");
+        return client(pki.resolve("ca.crt"), pki.resolve("client.crt"), pki.resolve("client.key"));
+    }
+
+    /** A client that has all hosts as endpoints, so that it finds members wherever they move. */
+    public EtcdSettings client(Path authority, Path certificate, Path key) {
+        return new EtcdSettings(
+                hostNames().stream()
+                        .map(host -> new Endpoint("https://" + hosts.address(host) + ":2379"))
+                        .toList(),
+                new EtcdSettings.Tls(Optional.of(authority), Optional.of(certificate), Optional.of(key), false),
+                Optional.empty(),
+                EtcdSettings.Timeouts.DEFAULT,
+                EtcdSettings.KeepAlive.DEFAULT);
+    }
+
+    /** Stops the members, which would take processor time from other tests. */
+    @Override
+    public void close() {
+        hostNames().forEach(host -> hosts.run(host, "sh", "-c", "systemctl stop etcd || true"));
+    }
+}

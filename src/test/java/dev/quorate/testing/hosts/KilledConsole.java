@@ -1,0 +1,109 @@
+package dev.quorate.testing.hosts;
+
+import dev.quorate.testing.etcd.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A console in a process of its own that gets SIGKILL exactly between two steps of a plan. The plan waits while its progress is
+ * reported, so no step is too quick to be hit.
+ */
+public final class KilledConsole {
+
+    private static final int KILLED = 128 + 9;
+    private static final String BEGINNING = "before the first change";
+    private static final Pattern STAGE =
+            Pattern.compile("stage \\d+ of \\d+: (.+) \\(\\d+ s so far(, .+?)( and \\d+ more)?\\)");
+    private static final Pattern STEP_DONE = Pattern.compile(".+ on .+: done \\(.*");
+    private static final Pattern PLAN_DONE = Pattern.compile(".+: (done, \\d+ step|already up to date).*");
+
+    private final Set<String> hitBefore;
+    private int stepsLeft;
+    private Optional<String> stage = Optional.empty();
+
+    private KilledConsole(int steps, Set<String> hitBefore) {
+        this.stepsLeft = steps;
+        this.hitBefore = hitBefore;
+    }
+
+    /**
+     * @param killedAt the stages in which a console was killed, each with its targets and the stage that follows
+     * @param status of the last console, which ended by itself
+     */
+    public record Outcome(List<String> killedAt, int status, String error) {}
+
+    /**
+     * Runs {@code line} again and again. It is killed before its first change, and once in each stage that has work to do.
+     *
+     * @param steps how many steps of that stage are completed, if it has so many; the others may be running
+     */
+    public static Outcome repeat(Path home, String line, int steps, Runnable afterKill)
+            throws IOException, InterruptedException {
+        List<String> killedAt = new ArrayList<>();
+        Path error = home.resolve("error");
+        while (true) {
+            List<String> command = new ArrayList<>(List.of(
+                    ProcessHandle.current().info().command().orElseThrow(),
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:+UseSerialGC",
+                    "-Xlog:disable",
+                    "--enable-native-access=ALL-UNNAMED",
+                    "--class-path=" + System.getProperty("java.class.path"),
+                    KilledConsole.class.getName(),
+                    home.toString(),
+                    line,
+                    Integer.toString(steps)));
+            command.addAll(killedAt);
+            Process console =
+                    new ProcessBuilder(command).redirectError(error.toFile()).start();
+            try {
+                if (console.waitFor() != KILLED) {
+                    return new Outcome(killedAt, console.exitValue(), Files.readString(error));
+                }
+                killedAt.add(console.inputReader().readLine());
+                afterKill.run();
+            } finally {
+                console.destroyForcibly();
+            }
+        }
+    }
+
+    public static void main(String[] words) {
+        var console = new KilledConsole(
+                Integer.parseInt(words[2]), Set.copyOf(List.of(words).subList(3, words.length)));
+        System.exit(HostedCluster.console(Path.of(words[0]))
+                .noting(console::read)
+                .run(words[1].split(" "))
+                .status());
+    }
+
+    private synchronized void read(String note) {
+        System.err.println(note);
+        Matcher next = STAGE.matcher(note);
+        if (next.matches()) {
+            if (hitBefore.isEmpty()) {
+                kill(BEGINNING);
+            }
+            stage.ifPresent(KilledConsole::kill);
+            stage = Optional.of(next.group(1) + next.group(2)).filter(name -> !hitBefore.contains(name));
+        } else if (stage.isPresent()
+                && (PLAN_DONE.matcher(note).matches()
+                        || (STEP_DONE.matcher(note).matches() && --stepsLeft == 0))) {
+            kill(stage.get());
+        }
+    }
+
+    private static void kill(String where) {
+        System.out.println(where);
+        Shell.run(
+                Path.of("/"),
+                List.of("sh", "-c", "kill -KILL " + ProcessHandle.current().pid()));
+    }
+}
