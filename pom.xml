@@ -22,6 +22,7 @@
     <spring-shell.version>4.0.3</spring-shell.version>
     <jline.version>4.6.0</jline.version>
     <jetcd.version>0.8.7</jetcd.version>
+    <vertx.version>5.1.2</vertx.version>
     <!-- Of the code generators; the libraries of the same versions come with Spring Boot. -->
     <grpc.version>1.84.1</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -125,7 +126,7 @@
       <artifactId>jline</artifactId>
     </dependency>
     <dependency>
-      <!-- Only the generated stubs and messages: the client of jetcd is not used, so neither is Vert.x. -->
+      <!-- Only the generated stubs and messages: the program uses neither the client of jetcd nor Vert.x. -->
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-grpc</artifactId>
       <version>${jetcd.version}</version>
@@ -262,13 +263,37 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
+      <!-- JUnit, AssertJ and Awaitility. Fakes are written by hand, and there is one logger. -->
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-test</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.mockito</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-logging</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>commons-logging</groupId>
+          <artifactId>commons-logging</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- The client that judges outcomes in tests is not ours. -->
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <version>${jetcd.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
+      <!-- jetcd-core runs on it. It is excluded from the program above. -->
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-grpc</artifactId>
+      <version>${vertx.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
