@@ -8,11 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** From a clone to an answer on a machine that has only curl and CA certificates: no Java, no Maven, no etcd, no root. */
+@Tag("hosts")
+@Tag("long")
 class FreshMachineE2E {
 
     @TempDir

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * systemctl, ss, curl and etcdctl by {@code scripts/tutorials/NNN/verify.sh}, and on this machine by {@code operator.sh}
  * beside it; once again after a host has lost its power.
  */
+@Tag("hosts")
 class TutorialsE2E {
 
     private static final Path TUTORIALS = Path.of("scripts", "tutorials").toAbsolutePath();

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After every step of a change on real hosts, the console is killed or a host is cut off. Running it again finishes it. */
+@Tag("hosts")
 @Tag("long")
 @Timeout(2400)
 class InterruptedChangesE2E {

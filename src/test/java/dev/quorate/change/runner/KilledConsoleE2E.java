@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The console is killed at every step boundary of {@code cluster up}, of bare hosts and of a cluster that runs, which gets another
  * configuration and one member more; running it again goes on where it was.
  */
+@Tag("hosts")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KilledConsoleE2E {
 

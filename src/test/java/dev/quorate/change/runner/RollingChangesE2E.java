@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes of one member after another on real hosts, while clients write. Prints what the clients saw of each. */
+@Tag("hosts")
 @Tag("long")
 @Timeout(1200)
 class RollingChangesE2E {

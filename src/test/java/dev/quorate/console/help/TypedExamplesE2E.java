@@ -21,11 +21,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples in help that need hosts or a terminal, typed at one prompt. Every question is answered as an operator would. */
+@Tag("hosts")
 @Timeout(1500)
 class TypedExamplesE2E {
     private static final String PASSWORD = TestHosts.password("root");

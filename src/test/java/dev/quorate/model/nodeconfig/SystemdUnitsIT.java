@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What our reading of a unit, its drop-ins and its files says a program gets, against what the real systemd gives one. */
+@Tag("hosts")
 @Timeout(120)
 class SystemdUnitsIT {
 

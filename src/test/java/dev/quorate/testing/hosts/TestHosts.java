@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Real Debian hosts, {@code etcd1} to {@code etcd9}, as {@code scripts/dev/testhosts} boots them; its head says what users and
  * programs they have. All suites that one process runs share one set, which keeps running from one suite to the next:
- * {@link #up} takes hosts as the last suite left them, {@link #fresh} with new disks.
+ * {@link #up} takes hosts as the last suite left them, {@link #fresh} with new disks. A class that
+ * uses them is tagged {@code hosts}.
  *
  * <pre>{@code
  * private static final TestHosts HOSTS = TestHosts.fresh(3);   // in a @BeforeAll: skips the suite where there is no root
@@ -35,6 +38,7 @@ public final class TestHosts {
 
     /** At least {@code count} hosts, running and connected. Skips the test where that takes a right this user has not. */
     public static TestHosts up(int count) {
+        requireTag();
         skipUnlessAble();
         return new TestHosts(lastLines(testhosts("up", Integer.toString(count))));
     }
@@ -44,6 +48,17 @@ public final class TestHosts {
         TestHosts hosts = up(count);
         hosts.reset(hosts.names().subList(0, count).toArray(String[]::new));
         return hosts;
+    }
+
+    /** Without the tag, a suite would be run by plain {@code scripts/test}, which must not need root. */
+    private static void requireTag() {
+        boolean tagged = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.map(frame -> frame.getDeclaringClass().getNestHost())
+                        .flatMap(type -> Stream.of(type.getAnnotationsByType(Tag.class)))
+                        .anyMatch(tag -> tag.value().equals("hosts")));
+        if (!tagged) {
+            throw new IllegalStateException("a test class that uses TestHosts needs @Tag(\"hosts\")");
+        }
     }
 
     private static void skipUnlessAble() {

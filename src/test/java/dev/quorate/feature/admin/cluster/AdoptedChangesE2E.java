@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that was made by hand, with firewalls and authentication by certificates, is adopted and then changed. */
+@Tag("hosts")
 @Tag("long")
 @Timeout(1800)
 class AdoptedChangesE2E {

@@ -23,10 +23,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where etcd comes from: an archive as the project releases it, and the distribution's own packages. */
+@Tag("hosts")
 class BinariesE2E {
 
     private static final String NAME = "etcd-v3.5.16-linux-amd64";

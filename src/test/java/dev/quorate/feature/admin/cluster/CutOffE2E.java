@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A host loses its network at every step boundary of {@code cluster up}, of bare hosts and of members that are to run another
  * etcd; running it again goes on where it was.
  */
+@Tag("hosts")
 class CutOffE2E {
 
     private static final int MOST_RUNS = 60;

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Real firewalls that hold back everything else: members reach each other, clients the client port alone, who collects
  * metrics the metrics port, others nothing.
  */
+@Tag("hosts")
 class FirewallE2E {
 
     private static final List<String> MEMBERS = List.of("etcd1", "etcd2", "etcd3");

@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * by a name that leads nowhere, and its members are entered by address though they advertise names. Every test leaves it to the
  * next.
  */
+@Tag("hosts")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RecoveryE2E {
 

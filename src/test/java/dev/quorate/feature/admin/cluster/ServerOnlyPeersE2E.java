@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members without a CA file for their peers verify each other with the CAs of their system. */
+@Tag("hosts")
 @Tag("long")
 @Timeout(300)
 class ServerOnlyPeersE2E {

@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What can be wrong with a host is found by the first stage, before anything is changed, and told by one clear error. */
+@Tag("hosts")
 class UnfitHostsE2E {
 
     private static final String FORGET =

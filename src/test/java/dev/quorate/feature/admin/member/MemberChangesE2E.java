@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Members of one cluster on real hosts behind firewalls come, go and move while a client writes. Prints what the client saw of
  * each change.
  */
+@Tag("hosts")
 @Tag("long")
 @Timeout(1200)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

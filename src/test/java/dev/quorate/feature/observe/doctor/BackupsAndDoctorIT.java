@@ -22,6 +22,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scheduled snapshots, copies of them and the host checks of {@code doctor}, on one cluster of two real hosts. */
+@Tag("hosts")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupsAndDoctorIT {
 

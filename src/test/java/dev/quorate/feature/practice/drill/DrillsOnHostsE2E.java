@@ -11,6 +11,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All drills on three real hosts with three spares. {@code -Ddrills=REGEX} selects some. */
+@Tag("hosts")
 @Tag("long")
 class DrillsOnHostsE2E {
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster on real hosts is rescued by an operator who has no cluster file. */
+@Tag("hosts")
 @Timeout(600)
 class RecoverE2E {
     @TempDir

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with Debian's own etcd 3.4 is upgraded by packages while a client writes. */
+@Tag("hosts")
 @Tag("long")
 @Timeout(1200)
 class PackageUpgradeE2E {

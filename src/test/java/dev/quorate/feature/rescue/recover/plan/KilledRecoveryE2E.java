@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The console gets SIGKILL at every step boundary of every recovery, and is started again. Each recovery is done three times. Where
  * a step runs on all hosts at once, the kill comes when it is done on one host, then on two, then on all.
  */
+@Tag("hosts")
 @Tag("long")
 @Timeout(1200)
 @ParameterizedClass
