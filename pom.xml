@@ -36,9 +36,12 @@
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <skipE2E>false</skipE2E>
-    <!-- Tests tagged "long" run only with scripts/test and its option for them. -->
-    <excludedGroups>long</excludedGroups>
+    <!-- Leaves out the one jar and its cache of classes, which only end-to-end tests start. -->
+    <skipProgram>false</skipProgram>
+    <!-- Tests with these tags run only with the options of scripts/test for them. -->
+    <excludedGroups>hosts,long</excludedGroups>
+    <!-- Processes that run *IT and *E2E classes side by side. These tests wait more than they compute. -->
+    <forks>4</forks>
     <!-- Tests and the compiler run most code only a few times. On two cores the optimising compiler costs more than it saves. -->
     <jvm.arguments>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.arguments>
   </properties>
@@ -429,47 +432,24 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <!-- Tests wait more than they compute, so classes run side by side. Each process has real hosts of its own, see TestHosts. -->
-          <runOrder>alphabetical</runOrder>
+          <!-- Each process has ports and real hosts of its own, see TestPorts and TestHosts. -->
+          <forkCount>${forks}</forkCount>
+          <!-- The long classes are in the features, and the short ones of the adapters fill the end. -->
+          <runOrder>reversealphabetical</runOrder>
           <argLine>${jvm.arguments} -Dquorate.fork=${surefire.forkNumber}</argLine>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>true</trimStackTrace>
+          <includes>
+            <include>**/*IT.java</include>
+            <include>**/*E2E.java</include>
+          </includes>
         </configuration>
         <executions>
           <execution>
-            <id>integration</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
-            <configuration>
-              <!-- No more than there are processors: some of these tests measure time. -->
-              <forkCount>2</forkCount>
-              <includes>
-                <include>**/*IT.java</include>
-              </includes>
-              <excludes>
-                <exclude>**/EtcdctlDifferentialIT.java</exclude>
-              </excludes>
-              <summaryFile>${project.build.directory}/failsafe-reports/integration.xml</summaryFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>end-to-end</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <forkCount>3</forkCount>
-              <includes>
-                <include>**/*E2E.java</include>
-                <!-- As patient as they are, and as long. -->
-                <include>**/EtcdctlDifferentialIT.java</include>
-              </includes>
-              <skipITs>${skipE2E}</skipITs>
-              <summaryFile>${project.build.directory}/failsafe-reports/end-to-end.xml</summaryFile>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -496,6 +476,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <skip>${skipProgram}</skip>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <outputFile>${project.build.directory}/quorate-all.jar</outputFile>
               <filters>
@@ -543,7 +524,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${skipE2E}</skip>
+              <skip>${skipProgram}</skip>
               <executable>${project.basedir}/scripts/build</executable>
               <arguments>
                 <argument>--packaged</argument>
