@@ -3,8 +3,6 @@ package dev.quorate.testing;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.adapter.etcd.KeyRange;
-import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
@@ -39,6 +37,7 @@ import dev.quorate.model.spec.file.SpecWriter;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.testing.etcd.IndependentClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -49,10 +48,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -171,12 +168,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Those of {@code keys} that it does not have. */
     public List<String> missing(List<String> keys) {
-        try (EtcdClient client = connect()) {
-            Set<String> present = client.keys().range(RangeRequest.of(KeyRange.all())).keyValues().stream()
-                    .map(each -> each.key().toString())
-                    .collect(Collectors.toSet());
-            return keys.stream().filter(key -> !present.contains(key)).toList();
-        }
+        return IndependentClient.missing(settings(), keys);
     }
 
     /** Puts the certificates that are kept here onto the host of {@code member}, whatever they are. */

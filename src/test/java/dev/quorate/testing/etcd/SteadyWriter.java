@@ -1,11 +1,7 @@
 package dev.quorate.testing.etcd;
 
-import dev.quorate.adapter.etcd.Bytes;
-import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
-import dev.quorate.adapter.etcd.PutRequest;
-import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that writes without pause while a cluster is changed, at most {@link #MOST} keys. What was acknowledged must be there
+ * An {@link IndependentClient} that writes without pause while a cluster is changed, at most {@link #MOST} keys. What was acknowledged must be there
  * afterwards.
  */
 public final class SteadyWriter implements AutoCloseable {
@@ -23,28 +19,25 @@ public final class SteadyWriter implements AutoCloseable {
     private static final int MOST = 100_000;
     private static final Duration AFTER_REFUSAL = Duration.ofMillis(10);
 
-    private final EtcdClientFactory clients;
     private final EtcdSettings settings;
     private final String prefix;
     private final List<String> acknowledged = new ArrayList<>();
     private final Thread thread;
     private final CountDownLatch writing = new CountDownLatch(1);
     private volatile boolean ended;
-    private volatile @Nullable OperatorException refusal;
+    private volatile @Nullable IOException refusal;
     private Duration longestGap = Duration.ZERO;
     private final Duration interval;
     private final List<String> failures = new ArrayList<>();
 
     /** Returns when the first write was acknowledged, so that a change that is quick meets it too. */
-    public SteadyWriter(EtcdClientFactory clients, EtcdSettings settings, String prefix) throws InterruptedException {
-        this(clients, settings, prefix, Duration.ZERO);
+    public SteadyWriter(EtcdSettings settings, String prefix) throws InterruptedException {
+        this(settings, prefix, Duration.ZERO);
     }
 
     /** @param interval the average time between two writes: after a delay, it catches up */
-    public SteadyWriter(EtcdClientFactory clients, EtcdSettings settings, String prefix, Duration interval)
-            throws InterruptedException {
+    public SteadyWriter(EtcdSettings settings, String prefix, Duration interval) throws InterruptedException {
         this.interval = interval;
-        this.clients = clients;
         this.settings = settings;
         this.prefix = prefix;
         this.thread = Thread.ofPlatform().name("steady writer").daemon().start(this::write);
@@ -58,16 +51,15 @@ public final class SteadyWriter implements AutoCloseable {
      * A writer for tests of the longest gap, which repeats a write after a second. etcd drops a write that reaches a leader
      * during its handover without an answer, so with a longer timeout the gap would be that timeout.
      */
-    public static SteadyWriter impatient(EtcdClientFactory clients, EtcdSettings settings, String prefix)
-            throws InterruptedException {
+    public static SteadyWriter impatient(EtcdSettings settings, String prefix) throws InterruptedException {
         var timeouts = new EtcdSettings.Timeouts(settings.timeouts().dial(), Duration.ofSeconds(1));
-        return new SteadyWriter(clients, settings.withTimeouts(timeouts), prefix);
+        return new SteadyWriter(settings.withTimeouts(timeouts), prefix);
     }
 
     private void write() {
         long start = System.nanoTime();
         long last = start;
-        try (EtcdClient client = clients.connect(settings)) {
+        try (IndependentClient client = new IndependentClient(settings)) {
             for (int number = 0; number < MOST && !ended; number++) {
                 String key = prefix + number;
 
@@ -85,14 +77,16 @@ public final class SteadyWriter implements AutoCloseable {
                 writing.countDown();
                 LockSupport.parkNanos(start + (number + 1) * interval.toNanos() - now);
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private boolean put(EtcdClient client, String key) {
+    private boolean put(IndependentClient client, String key) throws InterruptedException {
         try {
-            client.keys().put(PutRequest.of(Bytes.of(key), Bytes.of(key)));
+            client.put(key, key);
             return true;
-        } catch (OperatorException e) {
+        } catch (IOException e) {
             refusal = e; // not acknowledged: it may be there or not
             LockSupport.parkNanos(AFTER_REFUSAL.toNanos());
             return false;

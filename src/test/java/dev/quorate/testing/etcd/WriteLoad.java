@@ -15,10 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.Collectors;
 
 /** Clients that write 25 keys a second each, and an observer that counts the voters, while a cluster is changed. */
 public final class WriteLoad implements AutoCloseable {
@@ -61,7 +59,7 @@ public final class WriteLoad implements AutoCloseable {
         observer = new GrpcClients().connect(settings);
         firstTerm = written().header().raftTerm();
         for (int client = 0; client < clients; client++) {
-            writers.add(new SteadyWriter(new GrpcClients(), settings, prefix + client + "/", INTERVAL));
+            writers.add(new SteadyWriter(settings, prefix + client + "/", INTERVAL));
         }
         start = System.nanoTime();
         observing = Daemons.every(Duration.ofMillis(500), "count voters", this::countVoters);
@@ -98,12 +96,10 @@ public final class WriteLoad implements AutoCloseable {
                 writers.stream().flatMap(writer -> writer.end().stream()).toList();
         long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
         RangeResponse written = written();
-        Set<String> present =
-                written.keyValues().stream().map(each -> each.key().toString()).collect(Collectors.toSet());
         return new Figures(
                 acknowledged.size(),
                 acknowledged.size() * 1000L / millis,
-                acknowledged.stream().filter(key -> !present.contains(key)).count(),
+                IndependentClient.missing(settings, acknowledged).size(),
                 writers.stream().flatMap(writer -> writer.failures().stream()).toList(),
                 writers.stream()
                         .map(SteadyWriter::longestGap)

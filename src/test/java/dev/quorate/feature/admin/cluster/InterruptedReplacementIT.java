@@ -7,7 +7,6 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.Membership;
 import dev.quorate.adapter.etcd.PeerUrls;
-import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.RunningCluster;
@@ -47,7 +46,7 @@ class InterruptedReplacementIT {
             long before = id(cluster);
             Interruptions interruptions = new Interruptions();
 
-            try (SteadyWriter writer = new SteadyWriter(new GrpcClients(), cluster.settings(), "replaced-")) {
+            try (SteadyWriter writer = new SteadyWriter(cluster.settings(), "replaced-")) {
                 interruptions.runToTheEnd(listener -> {
                     KnownCluster known = cluster.known();
                     cluster.operations()
@@ -125,7 +124,7 @@ class InterruptedReplacementIT {
             MemberMigration migration = MemberMigration.of(List.of(moved));
             Interruptions interruptions = new Interruptions();
 
-            try (SteadyWriter writer = new SteadyWriter(new GrpcClients(), cluster.settings(), "migrated-")) {
+            try (SteadyWriter writer = new SteadyWriter(cluster.settings(), "migrated-")) {
                 interruptions.runToTheEnd(listener ->
                         migration.open(kept(cluster)).forEach(member -> move(cluster, migration, member, listener)));
                 cluster.changed(spec -> kept(cluster).spec());

@@ -3,7 +3,6 @@ package dev.quorate.feature.admin.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.model.spec.ClusterSpec;
@@ -99,8 +98,7 @@ class MoveMembersIT {
     }
 
     private static void assertKeepsWrites(UnaryOperator<ClusterSpec> change) throws InterruptedException {
-        try (SteadyWriter writer =
-                SteadyWriter.impatient(new GrpcClients(), cluster.settings(), "moved/" + System.nanoTime() + "/")) {
+        try (SteadyWriter writer = SteadyWriter.impatient(cluster.settings(), "moved/" + System.nanoTime() + "/")) {
             cluster.changed(change);
             Interruptions interruptions = new Interruptions();
             interruptions.runToTheEnd(listener -> cluster.operations()

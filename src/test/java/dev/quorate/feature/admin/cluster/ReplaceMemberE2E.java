@@ -3,13 +3,9 @@ package dev.quorate.feature.admin.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.KeyRange;
-import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.ssh.SshQuestions;
 import dev.quorate.adapter.x509.IssuedCertificate;
@@ -34,6 +30,7 @@ import dev.quorate.model.spec.file.ClusterText;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.IndependentClient;
 import dev.quorate.testing.etcd.SteadyWriter;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
@@ -189,20 +186,14 @@ class ReplaceMemberE2E {
 
     private static void assertKeepsWrites(Runnable change) throws Exception {
         List<String> written;
-        try (SteadyWriter writer = new SteadyWriter(
-                new GrpcClients(), build().connection(cluster()), "while-changed/" + System.nanoTime() + "/")) {
+        try (SteadyWriter writer =
+                new SteadyWriter(build().connection(cluster()), "while-changed/" + System.nanoTime() + "/")) {
             change.run();
             written = writer.end();
         }
-        try (EtcdClient client = new GrpcClients().connect(build().connection(cluster()))) {
-            KeyRange all = KeyRange.prefix(Bytes.of("while-changed/"));
-            List<String> present = client.keys().range(RangeRequest.of(all).withKeysOnly(true)).keyValues().stream()
-                    .map(KeyValue::key)
-                    .map(Bytes::toString)
-                    .toList();
-            assertThat(written).isNotEmpty();
-            assertThat(present).containsAll(written);
-        }
+        assertThat(written).isNotEmpty();
+        assertThat(IndependentClient.missing(build().connection(cluster()), written))
+                .isEmpty();
     }
 
     /** The worst member to lose: the others elect another leader while the change begins. */

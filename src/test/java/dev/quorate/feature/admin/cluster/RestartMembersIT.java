@@ -3,7 +3,6 @@ package dev.quorate.feature.admin.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.step.member.RestartMember;
@@ -56,7 +55,7 @@ class RestartMembersIT {
         String leader = leader();
         List<String> order = new ArrayList<>();
 
-        try (SteadyWriter writer = SteadyWriter.impatient(new GrpcClients(), cluster.settings(), "rolling-")) {
+        try (SteadyWriter writer = SteadyWriter.impatient(cluster.settings(), "rolling-")) {
             restart(SOAKING, new Restarts(order, () -> {}));
             assertThat(cluster.missing(writer.end())).isEmpty();
             assertThat(writer.longestGap()).isLessThan(Duration.ofSeconds(5));

@@ -3,7 +3,6 @@ package dev.quorate.feature.admin.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.FileNames;
 import dev.quorate.adapter.x509.PemFiles;
@@ -163,7 +162,7 @@ class CertificateInstallationIT {
     }
 
     private static SteadyWriter writer(String prefix) throws InterruptedException {
-        return new SteadyWriter(new GrpcClients(), cluster.settings(), prefix);
+        return new SteadyWriter(cluster.settings(), prefix);
     }
 
     private static Map<String, Long> processes() throws InterruptedException {

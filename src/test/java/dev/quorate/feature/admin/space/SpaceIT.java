@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
 import dev.quorate.Program.Result;
-import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.KeyRange;
-import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.testing.PlanHashes;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
+import dev.quorate.testing.etcd.IndependentClient;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,29 +106,23 @@ class SpaceIT {
     @Test
     void losesNoAcknowledgedWriteMeanwhile() throws Exception {
         try (EtcdCluster etcd =
-                        EtcdCluster.of(EtcdBinaries.V3_5).members(3).with(QUOTA).start();
-                EtcdClient client = new GrpcClients().connect(etcd.settings())) {
+                EtcdCluster.of(EtcdBinaries.V3_5).members(3).with(QUOTA).start()) {
             List<String> written = new ArrayList<>();
-            try (SteadyWriter writer = SteadyWriter.impatient(new GrpcClients(), etcd.settings(), "steady/1/")) {
+            try (SteadyWriter writer = SteadyWriter.impatient(etcd.settings(), "steady/1/")) {
                 fill(etcd);
                 Result recovered = run(etcd, "space", "recover", "--yes");
                 assertThat(recovered.status()).as(recovered.error().toString()).isZero();
                 written.addAll(writer.end());
             }
-            try (SteadyWriter writer = SteadyWriter.impatient(new GrpcClients(), etcd.settings(), "steady/2/")) {
+            try (SteadyWriter writer = SteadyWriter.impatient(etcd.settings(), "steady/2/")) {
                 Result defragmented = run(etcd, "defrag", "--when", "fragmented >= 0%", "--yes");
                 assertThat(defragmented.error())
                         .anyMatch(line -> line.startsWith("defrag --rolling: done, 3 steps made changes"));
                 written.addAll(writer.end());
                 assertThat(writer.longestGap()).isLessThan(Duration.ofSeconds(2));
             }
-            assertThat(client.keys()
-                            .range(RangeRequest.of(KeyRange.prefix(Bytes.of("steady/")))
-                                    .withKeysOnly(true))
-                            .keyValues())
-                    .extracting(found -> found.key().text())
-                    .containsAll(written)
-                    .anyMatch(key -> key.startsWith("steady/2/"));
+            assertThat(written).anyMatch(key -> key.startsWith("steady/2/"));
+            assertThat(IndependentClient.missing(etcd.settings(), written)).isEmpty();
         }
     }
 

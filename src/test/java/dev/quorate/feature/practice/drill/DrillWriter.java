@@ -1,12 +1,9 @@
 package dev.quorate.feature.practice.drill;
 
-import dev.quorate.adapter.etcd.Bytes;
-import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
-import dev.quorate.adapter.etcd.PutRequest;
-import dev.quorate.adapter.etcd.ResponseHeader;
-import dev.quorate.adapter.etcd.grpc.GrpcClients;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.testing.etcd.IndependentClient;
+import io.etcd.jetcd.Response;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +42,7 @@ final class DrillWriter implements AutoCloseable {
     }
 
     private void write(String member, EtcdSettings settings) {
-        try (EtcdClient client = new GrpcClients().connect(settings)) {
+        try (IndependentClient client = new IndependentClient(settings)) {
             boolean first = true;
             for (int number = 0; number < MOST && !ended; number++) {
                 if (put(client, member, prefix + member + "/" + number + ";") && first) {
@@ -54,16 +51,16 @@ final class DrillWriter implements AutoCloseable {
                 }
                 LockSupport.parkNanos(pause.toNanos());
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private boolean put(EtcdClient client, String member, String key) {
+    private boolean put(IndependentClient client, String member, String key) throws InterruptedException {
         try {
-            ResponseHeader header = client.keys()
-                    .put(PutRequest.of(Bytes.of(key), Bytes.of(key)))
-                    .header();
-            return acknowledged.add(new Write(key, member, header.clusterId(), header.revision()));
-        } catch (OperatorException e) {
+            Response.Header header = client.put(key, key);
+            return acknowledged.add(new Write(key, member, header.getClusterId(), header.getRevision()));
+        } catch (IOException e) {
             return false; // it may have been written or not
         }
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Maintenance.DowngradeAction;
-import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.step.member.RestartRules;
@@ -36,7 +35,7 @@ class ChangeVersionIT {
     void goesUpAndDownWithoutLosingAnAcknowledgedWrite() throws Exception {
         try (LocalCluster cluster = LocalCluster.of(directory, 3)) {
             cluster.up();
-            try (SteadyWriter writer = SteadyWriter.impatient(new GrpcClients(), cluster.settings(), "ladder-")) {
+            try (SteadyWriter writer = SteadyWriter.impatient(cluster.settings(), "ladder-")) {
                 change(cluster, EtcdBinaries.V3_6, Direction.UP);
                 change(cluster, EtcdBinaries.V3_7, Direction.UP);
                 assertThatThrownBy(() -> change(cluster, EtcdBinaries.V3_5, Direction.DOWN))

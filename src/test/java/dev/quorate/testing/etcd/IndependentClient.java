@@ -1,0 +1,122 @@
+package dev.quorate.testing.etcd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
+import io.etcd.jetcd.Response;
+import io.etcd.jetcd.options.GetOption;
+import io.netty.handler.ssl.SslContextBuilder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
+
+/**
+ * jetcd's client, which shares no code with ours but the generated messages: it judges whether a write was lost. It stays
+ * with one endpoint until a call fails there, and then tries each of the others once. For one thread.
+ */
+public final class IndependentClient implements AutoCloseable {
+
+    private static final Duration LONGEST_READ = Duration.ofSeconds(90);
+
+    private final EtcdSettings settings;
+    private int current;
+    private Client client;
+
+    public IndependentClient(EtcdSettings settings) {
+        this.settings = settings;
+    }
+
+    /** Those of {@code keys} that the cluster does not have. */
+    public static List<String> missing(EtcdSettings settings, List<String> keys) {
+        try (IndependentClient reader = new IndependentClient(settings)) {
+            Set<String> present = Awaitility.await("a read of all keys")
+                    .pollInSameThread()
+                    .pollDelay(Duration.ZERO)
+                    .atMost(LONGEST_READ)
+                    .ignoreException(IOException.class)
+                    .until(reader::keys, _ -> true);
+            return keys.stream().filter(key -> !present.contains(key)).toList();
+        }
+    }
+
+    /** @throws IOException if no endpoint acknowledged it: it may have been written or not */
+    public Response.Header put(String key, String value) throws IOException, InterruptedException {
+        return call(etcd -> etcd.getKVClient().put(bytes(key), bytes(value))).getHeader();
+    }
+
+    private Set<String> keys() throws IOException, InterruptedException {
+        ByteSequence lowest = ByteSequence.from(new byte[] {0});
+        GetOption all = GetOption.builder().withRange(lowest).withKeysOnly(true).build();
+        return call(etcd -> etcd.getKVClient().get(lowest, all)).getKvs().stream()
+                .map(each -> each.getKey().toString(UTF_8))
+                .collect(Collectors.toSet());
+    }
+
+    private <T> T call(Function<Client, CompletableFuture<T>> request) throws IOException, InterruptedException {
+        IOException failure = new IOException("no endpoint answered");
+        for (int tries = 0; tries < settings.endpoints().size(); tries++) {
+            Duration patience = settings.timeouts().command();
+            if (client == null) {
+                client = connect(settings.endpoints().get(current));
+                patience = patience.plus(settings.timeouts().dial());
+            }
+            try {
+                return request.apply(client).get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (ExecutionException | TimeoutException e) {
+                failure = new IOException(settings.endpoints().get(current) + ": " + e, e);
+                close();
+                current = (current + 1) % settings.endpoints().size();
+            }
+        }
+        throw failure;
+    }
+
+    private Client connect(Endpoint endpoint) throws IOException {
+        ClientBuilder builder = Client.builder()
+                .endpoints("http://" + endpoint.authority())
+                .authority(endpoint.authority())
+                .waitForReady(false)
+                .retryMaxAttempts(0)
+                .maxInboundMessageSize(Integer.MAX_VALUE)
+                .connectTimeout(settings.timeouts().dial());
+        if (endpoint.secure() || (endpoint.scheme().isEmpty() && !settings.tls().equals(EtcdSettings.Tls.NONE))) {
+            builder.sslContext(this::secure);
+        }
+        if (settings.credentials().orElse(null) instanceof EtcdSettings.Credentials login) {
+            builder.user(bytes(login.user())).password(bytes(login.password()));
+        }
+        return builder.build();
+    }
+
+    private void secure(SslContextBuilder context) {
+        EtcdSettings.Tls tls = settings.tls();
+        tls.caCertificate().ifPresent(file -> context.trustManager(file.toFile()));
+        tls.certificate()
+                .ifPresent(file -> context.keyManager(
+                        file.toFile(), tls.key().orElseThrow().toFile()));
+    }
+
+    private static ByteSequence bytes(String text) {
+        return ByteSequence.from(text, UTF_8);
+    }
+
+    @Override
+    public void close() {
+        if (client != null) {
+            client.close();
+            client = null;
+        }
+    }
+}
