@@ -8,17 +8,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicContainer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Every etcdctl line works unchanged: the whole table through etcdctl 3.5, 3.6 and 3.7, each on an etcd of its release, and
  * through this program within this process, its output pinned to that release. The shares that are identical stand in
  * {@code target/etcdctl-differential-VERSION.txt}. {@code -Ddifferential.section=NAME} runs one section,
- * {@code -Ddifferential.version=VERSION} one release, {@code -Ddifferential.lines=FILE} other lines.
+ * {@code -Ddifferential.version=VERSION} one release, {@code -Ddifferential.lines=FILE} other lines. The releases after 3.5 are
+ * long tests.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdctlDifferentialIT {
@@ -30,13 +34,23 @@ class EtcdctlDifferentialIT {
 
     @TestFactory
     List<DynamicContainer> answersAsEtcdctlDoes() throws Exception {
+        return releases(List.of(System.getProperty("differential.version", EtcdBinaries.V3_5)));
+    }
+
+    @TestFactory
+    @Tag("long")
+    @DisabledIfSystemProperty(named = "differential.version", matches = ".+")
+    List<DynamicContainer> answersAsLaterReleasesOfEtcdctlDo() throws Exception {
+        return releases(Stream.of(EtcdBinaries.V3_6, EtcdBinaries.V3_7)
+                .filter(EtcdBinaries::has)
+                .toList());
+    }
+
+    private List<DynamicContainer> releases(List<String> versions) throws Exception {
         loadProgram();
-        String only = System.getProperty("differential.version");
         List<DynamicContainer> releases = new ArrayList<>();
-        for (String version : List.of(EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7)) {
-            if (only == null ? EtcdBinaries.has(version) : only.equals(version)) {
-                releases.add(DynamicContainer.dynamicContainer("etcdctl " + version, sections(version)));
-            }
+        for (String version : versions) {
+            releases.add(DynamicContainer.dynamicContainer("etcdctl " + version, sections(version)));
         }
         return releases;
     }

@@ -48,7 +48,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -79,8 +78,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Members etcd1, etcd2 and so on of etcd 3.5, below {@code directory}; none is started yet. */
     public static LocalCluster of(Path directory, int members) {
-        ThreadLocalRandom random = ThreadLocalRandom.current();
-        String network = "127.%d.%d.".formatted(random.nextInt(1, 255), random.nextInt(256));
+        String network = TestPorts.network();
         List<NodeSpec> nodes = IntStream.rangeClosed(1, members)
                 .mapToObj(number -> NodeSpec.of("etcd" + number, network + number))
                 .toList();

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.model.pki.IssueMode;
 import dev.quorate.model.pki.PkiPlan;
 import dev.quorate.model.pki.PkiStore;
+import dev.quorate.testing.TestPorts;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -17,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,8 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three members that show each other our peer certificates and clients our server certificates. */
 class AcceptedByEtcdIT {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     @TempDir
     Path home;
@@ -38,7 +35,7 @@ class AcceptedByEtcdIT {
 
         static Node number(int number) {
             String address = "127.0.0." + number;
-            return new Node("etcd" + number, address, freePort(address), freePort(address));
+            return new Node("etcd" + number, address, TestPorts.next(address), TestPorts.next(address));
         }
 
         String clientUrl() {
@@ -148,35 +145,24 @@ class AcceptedByEtcdIT {
     /** Until it succeeds: members take a moment to find each other. */
     private String etcdctl(String version, List<Node> nodes, IssuedCertificate client, String... words)
             throws Exception {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            List<String> command = new ArrayList<>(List.of(
-                    EtcdBinaries.etcdctl(version).toString(),
-                    "--endpoints",
-                    String.join(",", nodes.stream().map(Node::clientUrl).toList()),
-                    "--cacert",
-                    home.resolve("pki").resolve("ca.crt").toString(),
-                    "--cert",
-                    client.certificateFile().toString(),
-                    "--key",
-                    client.keyFile().toString()));
-            command.addAll(List.of(words));
+        List<String> command = new ArrayList<>(List.of(
+                EtcdBinaries.etcdctl(version).toString(),
+                "--endpoints",
+                String.join(",", nodes.stream().map(Node::clientUrl).toList()),
+                "--cacert",
+                home.resolve("pki").resolve("ca.crt").toString(),
+                "--cert",
+                client.certificateFile().toString(),
+                "--key",
+                client.keyFile().toString()));
+        command.addAll(List.of(words));
+        AtomicReference<String> output = new AtomicReference<>();
+        Waits.await("etcdctl succeeds").pollInterval(Duration.ofMillis(200)).untilAsserted(() -> {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (process.waitFor() == 0) {
-                return output;
-            }
-            assertThat(System.nanoTime()).as(output).isLessThan(end);
-            TimeUnit.MILLISECONDS.sleep(200);
-        }
-    }
-
-    private static int freePort(String address) {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(address))) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+            output.set(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            assertThat(process.waitFor()).as(output.get()).isZero();
+        });
+        return output.get();
     }
 }

@@ -16,17 +16,17 @@ import dev.quorate.model.spec.ConfigurationSpec.Form;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.testing.TestPorts;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
-import dev.quorate.testing.etcd.EtcdServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
-import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,8 +40,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(120)
 class OptionsInForceIT {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;
@@ -99,8 +97,8 @@ class OptionsInForceIT {
                         version,
                         EtcdBinaries.etcd(version).getParent(),
                         form.name().toLowerCase(Locale.ROOT),
-                        EtcdServer.freePort("127.0.0.1"),
-                        EtcdServer.freePort("127.0.0.1"));
+                        TestPorts.next("127.0.0.1"),
+                        TestPorts.next("127.0.0.1"));
         return ClusterDocument.parse(Path.of("lab.yaml"), text).spec();
     }
 
@@ -144,18 +142,16 @@ class OptionsInForceIT {
         Files.writeString(file.path(), file.content());
     }
 
-    private static JsonNode said(Path log) throws IOException, InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
-            Optional<String> start = lines.stream()
-                    .filter(line -> line.contains("\"starting an etcd server\"") && line.endsWith("}"))
-                    .findFirst();
-            if (start.isPresent()) {
-                return new ObjectMapper().readTree(start.get());
-            }
-            assertThat(System.nanoTime()).as(String.join("\n", lines)).isLessThan(end);
-            Thread.sleep(50);
-        }
+    private static JsonNode said(Path log) throws IOException {
+        Predicate<String> isStart = line -> line.contains("\"starting an etcd server\"") && line.endsWith("}");
+        Waits.await("etcd logs its start").untilAsserted(() -> {
+            assertThat(log).exists();
+            assertThat(Files.readAllLines(log)).anyMatch(isStart);
+        });
+        return new ObjectMapper()
+                .readTree(Files.readAllLines(log).stream()
+                        .filter(isStart)
+                        .findFirst()
+                        .orElseThrow());
     }
 }

@@ -21,6 +21,7 @@ import dev.quorate.model.spec.CertificatesSpec.Role;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.FakeCluster;
+import dev.quorate.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -95,10 +96,7 @@ class ClientSettingsTest {
 
     @Test
     void whereNobodyListensYetThePublicAddressIsWaitedFor() throws IOException {
-        int port;
-        try (ServerSocket closed = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
-            port = closed.getLocalPort();
-        }
+        int port = TestPorts.next("127.0.0.1");
         Endpoint outside = new Endpoint("https://127.0.0.2:" + port);
 
         assertThat(reachable(outside, new Endpoint("https://127.0.0.1:" + port)))

@@ -18,6 +18,8 @@ import dev.quorate.session.ContextStore;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
+import dev.quorate.testing.TimeBounds;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import java.nio.file.Path;
@@ -143,7 +145,7 @@ class ClusterSourcesIT {
             Proposals found = source(CompletionKind.KEY).propose("/registry/services/");
 
             assertThat(found.pending()).isTrue();
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(4));
+            TimeBounds.measureSince("Tab at a frozen member", begin, Duration.ofSeconds(4));
         } finally {
             etcd.server(0).thaw();
         }
@@ -151,12 +153,7 @@ class ClusterSourcesIT {
 
     /** As an operator who waits until there is everything, however busy the machine is. */
     private static List<String> eventually(CompletionKind kind, String typed) {
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        Proposals found = source(kind).propose(typed);
-        while (!found.all() && System.nanoTime() < end) {
-            Thread.onSpinWait();
-            found = source(kind).propose(typed);
-        }
+        Proposals found = Waits.await("all proposals").until(() -> source(kind).propose(typed), Proposals::all);
         return found.list().stream().map(Proposal::value).toList();
     }
 

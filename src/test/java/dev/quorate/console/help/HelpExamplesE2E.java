@@ -8,6 +8,7 @@ import dev.quorate.feature.practice.sandbox.SandboxProcesses;
 import dev.quorate.format.kubernetes.KubeSamples;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.testing.BuiltProgram;
+import dev.quorate.testing.SandboxTurn;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(600)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@ExtendWith(SandboxTurn.class)
 class HelpExamplesE2E {
 
     @TempDir

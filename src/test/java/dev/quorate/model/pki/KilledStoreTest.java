@@ -11,6 +11,7 @@ import dev.quorate.adapter.x509.IssuedCertificate;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.adapter.x509.Subject;
 import dev.quorate.testing.OpenSsl;
+import dev.quorate.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,13 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever instant a writer dies or is looked at, the folder has the old pair or the new one. */
 class KilledStoreTest {
 
-    private static final int KILLS = 12;
     private static final CertificateRequest CLIENT =
             CertificateRequest.of("client", CertificateProfile.CLIENT, List.of());
 
@@ -201,9 +202,19 @@ class KilledStoreTest {
 
     @Test
     void aKilledWriterLeavesAWholePair() throws Exception {
+        assertWholeAfterKills(2);
+    }
+
+    @Test
+    @Tag("long")
+    void aWriterThatIsKilledOftenLeavesAWholePair() throws Exception {
+        assertWholeAfterKills(12);
+    }
+
+    private void assertWholeAfterKills(int kills) throws Exception {
         Path directory = home.resolve("pki");
         issue(directory);
-        for (int kill = 0; kill < KILLS; kill++) {
+        for (int kill = 0; kill < kills; kill++) {
             killAfterSomeRenewals(directory, RandomGenerator.getDefault().nextInt(40));
 
             Certificate found = pairOnDisk(directory);
@@ -225,9 +236,7 @@ class KilledStoreTest {
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("writer.log").toFile())
                 .start();
-        while (renewals(directory) < before + 2 && writer.isAlive()) {
-            TimeUnit.MILLISECONDS.sleep(5);
-        }
+        Waits.await("two renewals").until(() -> renewals(directory) >= before + 2 || !writer.isAlive());
         assertThat(writer.isAlive())
                 .as("%s", Files.readString(home.resolve("writer.log")))
                 .isTrue();

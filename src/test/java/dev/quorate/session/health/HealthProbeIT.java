@@ -9,6 +9,7 @@ import dev.quorate.session.Connections;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
+import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -48,7 +49,7 @@ class HealthProbeIT {
             etcd.server(0).freeze();
             long start = System.nanoTime();
             Optional<SeenHealth> oneHangs = probe.look();
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SOON);
+            TimeBounds.measureSince("the prompt sees a frozen member", start, SOON);
             assertThat(oneHangs).get().isInstanceOfSatisfying(ClusterHealth.class, health -> {
                 assertThat(health.healthy()).isLessThanOrEqualTo(2);
                 assertThat(health.total()).isEqualTo(3);

@@ -1,39 +1,32 @@
 package dev.quorate.testing.etcd;
 
+import dev.quorate.testing.TestPorts;
+import dev.quorate.testing.Waits;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 import org.jspecify.annotations.Nullable;
 
 /** One etcd process on a loopback address, with its own data directory, that can be killed, frozen and started again. */
 public final class EtcdServer {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final int ANSWER_MILLISECONDS = 2_000;
 
     /** The answer of {@code /version}; storage has had a version of its own since 3.6. */
     private static final Pattern VERSIONS_AGREE = Pattern.compile(
             "\\{\"etcdserver\":\"(\\d+\\.\\d+)\\.\\d+\",\"etcdcluster\":\"\\1\\.0\"(,\"storage\":\"\\1\\.0\")?}");
-
-    private static final int FIRST_PORT = 15_000;
-    private static final int PORTS = 17_000;
-
-    /** Test processes that run side by side begin at different ones. */
-    private static final AtomicInteger PORTS_TAKEN =
-            new AtomicInteger((int) (ProcessHandle.current().pid() * 1_009 % PORTS));
 
     private final String name;
     private final String address;
@@ -50,9 +43,9 @@ public final class EtcdServer {
         this.peerScheme = peerScheme;
         this.address = address;
         this.directory = directory;
-        clientPort = freePort(address);
-        peerPort = freePort(address);
-        metricsPort = freePort(address);
+        clientPort = TestPorts.next(address);
+        peerPort = TestPorts.next(address);
+        metricsPort = TestPorts.next(address);
     }
 
     public String name() {
@@ -151,12 +144,10 @@ public final class EtcdServer {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end || !running().isAlive()) {
-                throw new IllegalStateException("etcd " + name + " did not " + what + ": " + lastWords());
-            }
-            pause();
+        try {
+            Waits.await(what).failFast(() -> !running().isAlive()).until(condition::getAsBoolean);
+        } catch (ConditionTimeoutException | TerminalFailureException e) {
+            throw new IllegalStateException("etcd " + name + " did not " + what + ": " + lastWords(), e);
         }
     }
 
@@ -169,25 +160,17 @@ public final class EtcdServer {
 
     /** Empty where there is none. */
     private static String answer(String authority, String path) {
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            var request = HttpRequest.newBuilder(URI.create("http://" + authority + "/" + path))
-                    .timeout(Duration.ofSeconds(2))
-                    .build();
-            return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        try {
+            URLConnection http =
+                    URI.create("http://" + authority + "/" + path).toURL().openConnection(Proxy.NO_PROXY);
+            http.setRequestProperty("Connection", "close");
+            http.setConnectTimeout(ANSWER_MILLISECONDS);
+            http.setReadTimeout(ANSWER_MILLISECONDS);
+            try (InputStream body = http.getInputStream()) {
+                return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+            }
         } catch (IOException e) {
             return "";
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        }
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(20);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
         }
     }
 
@@ -209,19 +192,5 @@ public final class EtcdServer {
             throw new IllegalStateException("etcd " + name + " was not started");
         }
         return process;
-    }
-
-    /** One that no other call gave lately, as its server may not listen yet, and that no connection is given by the kernel. */
-    public static int freePort(String address) {
-        while (true) {
-            int port = FIRST_PORT + PORTS_TAKEN.getAndIncrement() % PORTS;
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(address))) {
-                return socket.getLocalPort();
-            } catch (BindException e) {
-                // The next one, then.
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

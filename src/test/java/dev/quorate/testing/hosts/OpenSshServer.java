@@ -1,11 +1,10 @@
 package dev.quorate.testing.hosts;
 
 import dev.quorate.base.environment.UserHome;
+import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +54,7 @@ public final class OpenSshServer implements AutoCloseable {
         Path program =
                 program().orElseGet(() -> Assumptions.abort("no OpenSSH server is here: scripts/dev/fetch-sshd"));
         Files.createDirectories(folder);
-        int port = freePort();
+        int port = TestPorts.next(ADDRESS);
         configure(folder, port, settings);
         List<String> command = new ArrayList<>();
         if (isRoot()) {
@@ -183,12 +182,6 @@ public final class OpenSshServer implements AutoCloseable {
 
     private static Path hostKey(Path folder, String name) {
         return folder.resolve("host_" + name);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(ADDRESS))) {
-            return socket.getLocalPort();
-        }
     }
 
     private static Optional<Path> program() {

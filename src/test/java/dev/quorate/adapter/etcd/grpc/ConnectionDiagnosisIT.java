@@ -12,14 +12,14 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.testing.TestPorts;
+import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.BlackHole;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.TestCertificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class ConnectionDiagnosisIT {
 
     @Test
     void nothingListens() throws IOException {
-        Endpoint free = new Endpoint("http://127.0.0.1:" + freePort());
+        Endpoint free = new Endpoint("http://127.0.0.1:" + TestPorts.next("127.0.0.1"));
 
         Failure failure = failure(EtcdSettings.Tls.NONE, free);
 
@@ -249,7 +249,7 @@ final class ConnectionDiagnosisIT {
 
     @Test
     void listsTheCauseOfEachEndpoint() throws IOException {
-        Endpoint refused = new Endpoint("https://127.0.0.1:" + freePort());
+        Endpoint refused = new Endpoint("https://127.0.0.1:" + TestPorts.next("127.0.0.1"));
         Endpoint plainText = new Endpoint("https://" + plain.server(0).authority());
 
         Failure failure = failure(secure.settings().tls(), refused, plainText);
@@ -294,7 +294,7 @@ final class ConnectionDiagnosisIT {
             OperatorException thrown = catchThrowableOfType(
                     OperatorException.class,
                     () -> client.keys().range(RangeRequest.of(KeyRange.single(Bytes.of("foo")))));
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(DIAL.multipliedBy(2));
+            TimeBounds.measureSince("a connection that fails is explained", start, DIAL.multipliedBy(2));
             return thrown.failure();
         }
     }
@@ -307,11 +307,5 @@ final class ConnectionDiagnosisIT {
                         Optional.empty(),
                         EtcdSettings.Timeouts.DEFAULT,
                         EtcdSettings.KeepAlive.DEFAULT));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -18,6 +18,8 @@ import dev.quorate.adapter.etcd.Watches;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.testing.TimeBounds;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.BlackHole;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
@@ -75,7 +77,7 @@ final class FailoverIT {
         int follower = follower();
         etcd.server(follower).kill();
         try (EtcdClient fresh = new GrpcClients().connect(startingWith(follower))) {
-            assertThat(time(() -> read(fresh))).isLessThan(SOON);
+            runSoon(() -> read(fresh));
         } finally {
             revive(follower);
         }
@@ -86,7 +88,7 @@ final class FailoverIT {
         int follower = follower();
         etcd.server(follower).freeze();
         try (EtcdClient fresh = new GrpcClients().connect(startingWith(follower))) {
-            assertThat(time(() -> read(fresh))).isLessThan(SOON);
+            runSoon(() -> read(fresh));
         } finally {
             etcd.server(follower).thaw();
         }
@@ -102,7 +104,7 @@ final class FailoverIT {
                     endpoints, settings.tls(), settings.credentials(), settings.timeouts(), settings.keepAlive());
 
             try (EtcdClient client = new GrpcClients().connect(holed)) {
-                assertThat(time(() -> client.membership().list(true))).isLessThan(SOON);
+                runSoon(() -> client.membership().list(true));
             }
         }
     }
@@ -112,7 +114,7 @@ final class FailoverIT {
         read();
         etcd.server(0).kill();
         try {
-            assertThat(time(this::read)).isLessThan(SOON);
+            runSoon(this::read);
         } finally {
             revive(0);
         }
@@ -128,7 +130,7 @@ final class FailoverIT {
             assertThatThrownBy(() -> hasty.membership().list(false))
                     .isInstanceOf(OperatorException.class)
                     .hasMessageContaining("the process hangs");
-            assertThat(time(() -> hasty.membership().list(false))).isLessThan(SOON);
+            runSoon(() -> hasty.membership().list(false));
         } finally {
             etcd.server(0).thaw();
         }
@@ -147,7 +149,7 @@ final class FailoverIT {
                             OperatorException.class,
                             thrown -> assertThat(thrown.failure().exitCode()).isEqualTo(ExitCode.BAD_CONNECTION))
                     .hasMessageContaining("etcdserver: no leader");
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SOON);
+            TimeBounds.measureSince("a read says that there is no leader", start, SOON);
             client.keys().range(RangeRequest.of(KeyRange.single(KEY)).withSerializable(true));
         } finally {
             etcd.server(1).start();
@@ -321,9 +323,9 @@ final class FailoverIT {
     }
 
     private void awaitLeaderless() {
-        while (client.maintenance().status(etcd.endpoints().getFirst()).leader() != 0) {
-            Thread.onSpinWait();
-        }
+        Waits.await("no leader")
+                .until(() ->
+                        client.maintenance().status(etcd.endpoints().getFirst()).leader() == 0);
     }
 
     private static void revive(int server) {
@@ -331,9 +333,9 @@ final class FailoverIT {
         etcd.awaitHealthy();
     }
 
-    private static Duration time(Runnable action) {
+    private static void runSoon(Runnable action) {
         long start = System.nanoTime();
         action.run();
-        return Duration.ofNanos(System.nanoTime() - start);
+        TimeBounds.measureSince("a call while a member is dead or frozen", start, SOON);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
 import dev.quorate.Program.Result;
+import dev.quorate.testing.TimeBounds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -92,7 +93,7 @@ class MuteServerIT {
         System.arraycopy(words, 0, all, 1, words.length);
         long start = System.nanoTime();
         Result result = new Program(home).run(all);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(limit);
+        TimeBounds.measureSince("`" + words[0] + "` gives up on a mute server", start, limit);
         return result;
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.adapter.remote.CommandOutput;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.hosts.HostileSshServer;
 import dev.quorate.testing.hosts.OpenSshServer;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class HostileSshIT {
 
     private static final SshLimits LIMITS = new SshLimits(Duration.ofSeconds(1), Duration.ofSeconds(1));
-    private static final long SOON = Duration.ofSeconds(5).toNanos();
+    private static final Duration SOON = Duration.ofSeconds(5);
 
     @TempDir
     Path home;
@@ -46,7 +47,7 @@ class HostileSshIT {
                     .doesNotContain("null");
             assertThatThrownBy(() -> hosts.hostKey(settings)).isInstanceOf(OperatorException.class);
 
-            assertThat(System.nanoTime() - begin).isLessThan(SOON);
+            TimeBounds.measureSince("SSH gives up on a broken server", begin, SOON);
         }
     }
 

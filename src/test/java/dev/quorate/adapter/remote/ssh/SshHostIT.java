@@ -10,6 +10,7 @@ import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.NewFile;
 import dev.quorate.adapter.remote.PresentFile;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.OpenSshServer;
 import java.nio.charset.StandardCharsets;
@@ -254,11 +255,8 @@ class SshHostIT {
         assertThatThrownBy(() -> host.files().sha256(home.resolve("absent"))).hasMessageContaining("absent");
     }
 
-    private static void awaitProcess(String words) throws InterruptedException {
-        for (int tries = 0; processes(words).isEmpty(); tries++) {
-            assertThat(tries).as("looks for " + words).isLessThan(100);
-            Thread.sleep(100);
-        }
+    private static void awaitProcess(String words) {
+        Waits.await(words + " runs").until(() -> !processes(words).isEmpty());
     }
 
     private static String processes(String words) {

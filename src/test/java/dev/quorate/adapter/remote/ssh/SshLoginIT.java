@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.OpenSshServer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,9 +123,7 @@ class SshLoginIT {
         Path socket = home.resolve("agent");
         Process agent = new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString()).start();
         try {
-            while (!Files.exists(socket)) {
-                Thread.sleep(20);
-            }
+            Waits.await("the agent listens").until(() -> Files.exists(socket));
             Path stranger = login.key("stranger", "ecdsa", "");
             Path friend = login.authorized("friend", "rsa", "");
             String add = "SSH_AUTH_SOCK=" + socket;
@@ -321,15 +319,10 @@ class SshLoginIT {
         assertThat(comesIn(login.settings())).isTrue();
     }
 
-    private long sleeper() throws InterruptedException {
-        while (true) {
-            String found = Shell.run(home, List.of("sh", "-c", "pgrep -fx 'sleep 4740' || true"))
-                    .strip();
-            if (!found.isEmpty()) {
-                return Long.parseLong(found);
-            }
-            Thread.sleep(Duration.ofMillis(20));
-        }
+    private long sleeper() {
+        List<String> search = List.of("sh", "-c", "pgrep -fx 'sleep 4740' || true");
+        return Long.parseLong(Waits.await("the command runs")
+                .until(() -> Shell.run(home, search).strip(), found -> !found.isEmpty()));
     }
 
     /** The server's process that talks to the client: the first above the command that is an sshd. */

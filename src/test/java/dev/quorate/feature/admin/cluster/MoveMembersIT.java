@@ -13,6 +13,7 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.testing.Interruptions;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,7 +110,10 @@ class MoveMembersIT {
             List<String> written = writer.end();
             assertThat(written).isNotEmpty();
             assertThat(cluster.missing(written)).isEmpty();
-            assertThat(writer.longestGap()).isLessThan(Duration.ofSeconds(5));
+            TimeBounds.measure(
+                    "longest pause of writes during a move of ports or directories",
+                    writer.longestGap(),
+                    Duration.ofSeconds(5));
         }
         assertThat(cluster.state().votes().healthy()).isEqualTo(3);
     }

@@ -12,6 +12,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,8 @@ class RestartMembersIT {
         try (SteadyWriter writer = SteadyWriter.impatient(cluster.settings(), "rolling-")) {
             restart(SOAKING, new Restarts(order, () -> {}));
             assertThat(cluster.missing(writer.end())).isEmpty();
-            assertThat(writer.longestGap()).isLessThan(Duration.ofSeconds(5));
+            TimeBounds.measure(
+                    "longest pause of writes during a rolling restart", writer.longestGap(), Duration.ofSeconds(5));
         }
         assertThat(order).hasSize(3).last().isEqualTo(leader);
         assertThat(processes())

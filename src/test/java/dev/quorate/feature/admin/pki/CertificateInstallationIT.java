@@ -22,6 +22,7 @@ import dev.quorate.model.pki.StoreRenewals;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -86,7 +87,7 @@ class CertificateInstallationIT {
             assertThat(bundle.resolve("apiserver-etcd-client.crt"))
                     .hasSameTextualContentAs(store().require("client").certificateFile());
             assertThat(cluster.missing(writer.end())).isEmpty();
-            assertThat(writer.longestGap()).isLessThan(Duration.ofSeconds(8));
+            TimeBounds.measure("longest pause of writes during a new CA", writer.longestGap(), Duration.ofSeconds(8));
         }
         try (SteadyWriter writer = writer("new-")) {
             run(rotate(Phase.DROP_OLD));

@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.testing.FakeInvocation;
+import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -76,7 +77,10 @@ class ServedCertificatesIT {
 
             FakeInvocation line = console.run("pki", "list", "--served");
 
-            assertThat(Duration.between(begin, Instant.now())).isLessThan(Duration.ofSeconds(15));
+            TimeBounds.measure(
+                    "`pki list --served` without a quorum",
+                    Duration.between(begin, Instant.now()),
+                    Duration.ofSeconds(15));
             assertThat(rows(line)).hasSize(2);
             assertServes(line, etcd, etcd.server(2));
             assertThat(line.notes())

@@ -7,6 +7,7 @@ import dev.quorate.Program.Result;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.testing.PlanHashes;
+import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.IndependentClient;
@@ -119,7 +120,10 @@ class SpaceIT {
                 assertThat(defragmented.error())
                         .anyMatch(line -> line.startsWith("defrag --rolling: done, 3 steps made changes"));
                 written.addAll(writer.end());
-                assertThat(writer.longestGap()).isLessThan(Duration.ofSeconds(2));
+                TimeBounds.measure(
+                        "longest pause of writes during a rolling `defrag`",
+                        writer.longestGap(),
+                        Duration.ofSeconds(2));
             }
             assertThat(written).anyMatch(key -> key.startsWith("steady/2/"));
             assertThat(IndependentClient.missing(etcd.settings(), written)).isEmpty();

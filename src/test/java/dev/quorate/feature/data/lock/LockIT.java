@@ -11,8 +11,7 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
-import dev.quorate.base.time.Polling;
-import dev.quorate.base.time.Sleeper;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -31,8 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Locks and elections among ours and those of etcdctl, on a cluster that loses members. */
 class LockIT {
-
-    private static final Polling PATIENCE = new Polling(Sleeper.real(), Duration.ofSeconds(20), Duration.ofMillis(50));
 
     @TempDir
     private Path home;
@@ -126,9 +123,10 @@ class LockIT {
 
     @Test
     void endsTheCommandAndGivesTheLockUpWhenInterrupted() throws Exception {
-        Running ours = run("lock", "x", "--", "sleep", "100");
+        Path begun = home.resolve("begun");
+        Running ours = run("lock", "x", "--", "sh", "-c", "touch \"$0\"; exec sleep 100", begun.toString());
         awaitQueue("x", 1);
-        Thread.sleep(300);
+        Waits.await("the command runs").until(() -> Files.exists(begun));
 
         ours.interrupt();
 
@@ -158,7 +156,7 @@ class LockIT {
         for (int i = 0; i < 3; i++) {
             EtcdServer server = etcd.server(i);
             server.kill();
-            Thread.sleep(3000);
+            assertGoesOn(ours, Duration.ofSeconds(3));
             server.start();
             server.awaitHealthy();
         }
@@ -178,7 +176,7 @@ class LockIT {
         awaitQueue("x", 2);
 
         etcd.server(0).kill();
-        Thread.sleep(2000);
+        assertGoesOn(ours, Duration.ofSeconds(2));
         theirs.toHandle().destroy();
 
         assertThat(ours.result().output()).isEqualTo("mine\n");
@@ -220,16 +218,17 @@ class LockIT {
         assertThat(second.result().output()).endsWith("\ntwo\n");
     }
 
-    private static void awaitLines(Running run, long lines) throws InterruptedException {
-        assertThat(PATIENCE.until(() -> run.written().lines().count() == lines))
-                .as(lines + " lines of output")
-                .isTrue();
+    private static void awaitLines(Running run, long lines) {
+        Waits.await(lines + " lines of output")
+                .until(() -> run.written().lines().count() == lines);
     }
 
-    private void awaitQueue(String name, int length) throws InterruptedException {
-        assertThat(PATIENCE.until(() -> queue(name).size() == length))
-                .as(length + " in the queue of " + name)
-                .isTrue();
+    private void awaitQueue(String name, int length) {
+        Waits.await(length + " in the queue of " + name).until(() -> queue(name).size() == length);
+    }
+
+    private static void assertGoesOn(Running run, Duration time) {
+        Waits.await("the command goes on").during(time).until(() -> !run.done());
     }
 
     /** In the order they came. */

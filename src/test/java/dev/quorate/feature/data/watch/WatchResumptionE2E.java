@@ -7,6 +7,7 @@ import dev.quorate.Program;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.testing.BuiltProgram;
+import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -62,7 +63,7 @@ class WatchResumptionE2E {
         ProcessHandle process = ProcessHandle.of(member.pid()).orElseThrow();
         process.destroy();
         process.onExit().get(1, TimeUnit.MINUTES);
-        String elsewhere = "http://127.0.0.1:" + EtcdServer.freePort("127.0.0.1");
+        String elsewhere = "http://127.0.0.1:" + TestPorts.next("127.0.0.1");
         member.startWith("--listen-client-urls=" + elsewhere);
         member.awaitHealthy();
         assertThat(new Program(home)

@@ -23,6 +23,7 @@ import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.Lines;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import java.nio.file.Path;
@@ -110,10 +111,7 @@ class CheckIT {
                 thrown.add(e);
             }
         });
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (keys() < 50 && System.nanoTime() < end) {
-            Thread.onSpinWait();
-        }
+        Waits.await("the check has written keys").until(() -> keys() >= 50);
 
         thread.interrupt();
         thread.join(TimeUnit.SECONDS.toMillis(10));

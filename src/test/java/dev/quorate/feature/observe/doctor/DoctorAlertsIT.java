@@ -14,6 +14,7 @@ import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -164,7 +165,7 @@ class DoctorAlertsIT {
         start(3, "--election-timeout=3000");
         EtcdServer far = etcd.server(2);
         URI peer = URI.create(far.peerUrl());
-        int hidden = EtcdServer.freePort(peer.getHost());
+        int hidden = TestPorts.next(peer.getHost());
         far.kill();
         far.startWith("--listen-peer-urls=http://" + peer.getHost() + ":" + hidden);
         far.awaitHealthy();

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
 import dev.quorate.Program.Result;
-import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.testing.TimeBounds;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -21,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code status} on three members with mTLS, while they die. */
 class StatusIT {
-
-    private static final Polling PATIENCE = new Polling(Sleeper.real(), Duration.ofSeconds(15), Duration.ofMillis(100));
 
     @TempDir
     Path home;
@@ -126,7 +125,7 @@ class StatusIT {
 
         Result result = status();
 
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
+        TimeBounds.measureSince("`status` with two frozen members", start, Duration.ofSeconds(5));
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.output())
                 .contains("NO QUORUM: 0 of 3 voting members healthy, 2 needed; nothing can be written\n")
@@ -148,9 +147,9 @@ class StatusIT {
     }
 
     /** The status once it tells {@code verdict}: an election takes its time. */
-    private Result statusOnce(String verdict) throws InterruptedException {
-        assertThat(PATIENCE.until(() -> status().output().contains(verdict))).isTrue();
-        return status();
+    private Result statusOnce(String verdict) {
+        return Waits.await(verdict)
+                .until(this::status, result -> result.output().contains(verdict));
     }
 
     private Result status() {

@@ -3,9 +3,9 @@ package dev.quorate.feature.practice.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
-import dev.quorate.base.time.Polling;
-import dev.quorate.base.time.Sleeper;
 import dev.quorate.feature.practice.sandbox.SandboxProcesses;
+import dev.quorate.testing.TestPorts;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.SlowDisk;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class DrillsIT {
     /** The members have a loopback network of their own: other tests must not take the ports of a member that is down. */
     @BeforeAll
     static void createCluster() throws IOException {
-        String network = "127.77.%d.".formatted(ProcessHandle.current().pid() % 256);
+        String network = TestPorts.network();
         operator = new DrillOperator(
                 home,
                 "lab",
@@ -150,7 +150,8 @@ class DrillsIT {
                         Files.exists(operator.directory().resolve("members/" + name + "/var/lib/etcd/.drill-member")))
                 .findFirst()
                 .orElseThrow();
-        new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(500))
+        Waits.await("the member is removed")
+                .pollInterval(Duration.ofMillis(500))
                 .until(() ->
                         operator.attempt("member remove " + victim + " --yes").status() == 0);
 

@@ -17,6 +17,7 @@ import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.model.spec.ConfigurationSpec.Ports;
 import dev.quorate.testing.FakeInvocation;
+import dev.quorate.testing.SandboxTurn;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -28,11 +29,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(180)
+@ExtendWith(SandboxTurn.class)
 class SandboxIT {
 
     /** Only etcd 3.5, on {@code PATH}. */

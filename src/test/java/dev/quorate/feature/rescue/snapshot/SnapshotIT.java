@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
 import dev.quorate.Program.Result;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -130,10 +131,7 @@ class SnapshotIT {
             results.add(run("snapshot", "save", file.toString(), "--dial-timeout=30s", "--keepalive-timeout=30s"));
         });
         Path part = directory.resolve("backup.db.part");
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!Files.exists(part) && System.nanoTime() < end) {
-            Thread.onSpinWait();
-        }
+        Waits.await("the snapshot has begun").until(() -> Files.exists(part));
 
         thread.interrupt();
         thread.join(TimeUnit.SECONDS.toMillis(10));

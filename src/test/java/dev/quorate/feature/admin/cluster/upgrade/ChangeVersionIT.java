@@ -13,6 +13,7 @@ import dev.quorate.feature.admin.cluster.upgrade.Rung.Direction;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.testing.Interruptions;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
@@ -45,7 +46,10 @@ class ChangeVersionIT {
                 change(cluster, EtcdBinaries.V3_6, Direction.DOWN);
 
                 assertThat(cluster.missing(writer.end())).isEmpty();
-                assertThat(writer.longestGap()).isLessThan(Duration.ofSeconds(8));
+                TimeBounds.measure(
+                        "longest pause of writes during upgrades and a downgrade",
+                        writer.longestGap(),
+                        Duration.ofSeconds(8));
             }
             assertThat(cluster.up().changes()).isZero();
         }
