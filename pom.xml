@@ -424,6 +424,9 @@
           <!-- These tests create RSA keys, which is slow without the optimising compiler. -->
           <argLine>${jvm.arguments} -XX:TieredStopAtLevel=4</argLine>
           <forkCount>2</forkCount>
+          <includes>
+            <include>**/*Test.java</include>
+          </includes>
           <trimStackTrace>true</trimStackTrace>
         </configuration>
       </plugin>
