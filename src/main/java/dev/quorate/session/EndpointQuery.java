@@ -83,7 +83,7 @@ public final class EndpointQuery {
     }
 
     /** The endpoints that did not answer in time but accept connections: with more time they may answer. */
-    public static List<Endpoint> hopeful(EtcdClient client, List<? extends Reply<?>> replies)
+    public static List<Endpoint> slowButListening(EtcdClient client, List<? extends Reply<?>> replies)
             throws InterruptedException {
         List<Endpoint> late = replies.stream()
                 .filter(EndpointQuery::late)

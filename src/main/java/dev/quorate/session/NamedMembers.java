@@ -113,16 +113,16 @@ public final class NamedMembers implements MemberEndpoints {
      * Asks each of {@code endpoints} for its member id. Returns the endpoints by id, without those that do not answer.
      */
     private Map<Long, Endpoint> ask(List<Endpoint> endpoints, EtcdSettings settings) throws InterruptedException {
-        Map<Long, Endpoint> told = new HashMap<>();
+        Map<Long, Endpoint> endpointsById = new HashMap<>();
         List<Reply<Long>> replies = connections.onEach(
                 endpoints,
                 settings.timeouts().dial(),
                 (client, endpoint) ->
                         client.maintenance().status(endpoint).header().memberId());
         for (Reply<Long> reply : replies) {
-            reply.value().ifPresent(id -> told.putIfAbsent(id, reply.endpoint()));
+            reply.value().ifPresent(id -> endpointsById.putIfAbsent(id, reply.endpoint()));
         }
-        return told;
+        return endpointsById;
     }
 
     /**

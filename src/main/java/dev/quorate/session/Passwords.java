@@ -20,13 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Finds the password of a session's user: given, in a file, or asked for once and kept in memory. */
 final class Passwords {
 
-    private record Place(List<Endpoint> endpoints, String user) {}
+    private record Account(List<Endpoint> endpoints, String user) {}
 
     /** @param proven whether a server has accepted it */
     private record Typed(String password, boolean proven) {}
 
     private final PasswordPrompt prompt;
-    private final Map<Place, Typed> typed = new ConcurrentHashMap<>();
+    private final Map<Account, Typed> typed = new ConcurrentHashMap<>();
 
     Passwords(PasswordPrompt prompt) {
         this.prompt = prompt;
@@ -48,10 +48,10 @@ final class Passwords {
     }
 
     private EtcdSettings ask(Session session, String before) {
-        Place place = place(session);
-        String password = new String(prompt.ask(before + "Password of " + place.user() + ": "));
-        typed.put(place, new Typed(password, false));
-        return with(session, place.user(), password);
+        Account account = account(session);
+        String password = new String(prompt.ask(before + "Password of " + account.user() + ": "));
+        typed.put(account, new Typed(password, false));
+        return with(session, account.user(), password);
     }
 
     /** As {@link #complete}, but empty if the operator would have to be asked. */
@@ -65,7 +65,7 @@ final class Passwords {
 
     /** Whether the session's password was typed and no server has accepted it yet. */
     boolean unproven(Session session) {
-        Typed known = typed.get(place(session));
+        Typed known = typed.get(account(session));
         boolean asked = session.login()
                 .filter(login -> login.password() instanceof Login.Asked)
                 .isPresent();
@@ -74,12 +74,12 @@ final class Passwords {
 
     /** Records that a server accepted the session's password. */
     void prove(Session session) {
-        typed.computeIfPresent(place(session), (place, known) -> new Typed(known.password(), true));
+        typed.computeIfPresent(account(session), (account, known) -> new Typed(known.password(), true));
     }
 
     /** Forgets the session's password, because a server refused it. */
     void refuse(Session session) {
-        typed.remove(place(session));
+        typed.remove(account(session));
     }
 
     void forget() {
@@ -90,13 +90,13 @@ final class Passwords {
         return switch (login.password()) {
             case Login.Given given -> Optional.of(given.password());
             case Login.InFile inFile -> Optional.of(firstLine(inFile.file()));
-            case Login.Asked() -> Optional.ofNullable(typed.get(place(session))).map(Typed::password);
+            case Login.Asked() -> Optional.ofNullable(typed.get(account(session))).map(Typed::password);
         };
     }
 
-    private static Place place(Session session) {
+    private static Account account(Session session) {
         String user = session.login().map(Login::user).orElse("");
-        return new Place(session.etcd().endpoints(), user);
+        return new Account(session.etcd().endpoints(), user);
     }
 
     private static EtcdSettings with(Session session, String user, String password) {

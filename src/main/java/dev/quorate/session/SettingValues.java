@@ -76,22 +76,22 @@ public record SettingValues(Map<SettingName, String> words) {
     /**
      * Checks that each value is valid for its setting.
      *
-     * @param place spells a setting's name as the source does, such as {@code --hex} or {@code ETCDCTL_HEX}
+     * @param spelling spells a setting's name as the source does, such as {@code --hex} or {@code ETCDCTL_HEX}
      */
-    SettingValues checked(Place place) {
-        words.forEach((name, word) -> check(name, word, place));
+    SettingValues checked(Spelling spelling) {
+        words.forEach((name, word) -> check(name, word, spelling));
         return this;
     }
 
     /** Spells a setting's name as one source does. */
-    interface Place {
+    interface Spelling {
         String spell(SettingName name);
     }
 
-    private static void check(SettingName name, String word, Place place) {
+    private static void check(SettingName name, String word, Spelling spelling) {
         if (word.isEmpty() && name.type().equals(ValueTypes.FILE)) {
             throw OperatorException.of(
-                    ExitCode.BAD_ARGUMENTS, "empty string is passed to " + place.spell(name) + ", which names a file");
+                    ExitCode.BAD_ARGUMENTS, "empty string is passed to " + spelling.spell(name) + ", which names a file");
         }
         try {
             name.type().parse(word);
@@ -99,7 +99,7 @@ public record SettingValues(Map<SettingName, String> words) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "invalid value \"" + new SettingValue(name, word, SettingSource.builtIn()).shown() + "\" for "
-                            + place.spell(name) + ": " + e.getMessage());
+                            + spelling.spell(name) + ": " + e.getMessage());
         }
     }
 

@@ -108,7 +108,7 @@ public record CompareCertificates(NodeLayout layout, Clock clock) implements Ste
                     .formatted(found.keyText(), wanted.keyType().word()));
         }
         if (wanted.profile() != CertificateProfile.PEER) {
-            lacking(found, told()).ifPresent(names -> differences.add("it lacks " + names));
+            lacking(found, expectedNames()).ifPresent(names -> differences.add("it lacks " + names));
         }
         if (!found.validity().holdsAt(clock.instant())) {
             differences.add("it is valid until " + found.validity().notAfter());
@@ -117,7 +117,7 @@ public record CompareCertificates(NodeLayout layout, Clock clock) implements Ste
     }
 
     /** The names that the cluster file requires in certificates that clients see. Additional names do no harm. */
-    private List<String> told() {
+    private List<String> expectedNames() {
         CertificatesSpec.Names names = layout.spec().certificates().names();
         return Stream.concat(names.extra().stream(), names.loopback().stream()).toList();
     }

@@ -140,22 +140,22 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
      * @throws OperatorException if no member reports the state of the cluster
      */
     public static ClusterState look(EtcdClient client) throws InterruptedException {
-        return told(ClusterProbe.look(client, LONGEST_LOOK));
+        return stateOf(ClusterProbe.look(client, LONGEST_LOOK));
     }
 
     /** Like {@link #look(EtcdClient)}, but waits some seconds if the members are electing a leader. */
     public ClusterState afterElection(EtcdClient client) throws InterruptedException {
-        return told(ClusterProbe.afterElection(client, ProbeTimeouts.of(LONGEST_LOOK), patience.pause()));
+        return stateOf(ClusterProbe.afterElection(client, ProbeTimeouts.of(LONGEST_LOOK), patience.pause()));
     }
 
-    private static ClusterState told(ProbeResult result) {
+    private static ClusterState stateOf(ProbeResult result) {
         return switch (result) {
             case ClusterState state -> state;
-            case ProbeResult.Nothing nothing -> throw nobodyTells(nothing);
+            case ProbeResult.Nothing nothing -> throw noMemberAnswers(nothing);
         };
     }
 
-    private static OperatorException nobodyTells(ProbeResult.Nothing nothing) {
+    private static OperatorException noMemberAnswers(ProbeResult.Nothing nothing) {
         return nothing.refusal()
                 .map(OperatorException::new)
                 .orElseGet(() -> OperatorException.of(

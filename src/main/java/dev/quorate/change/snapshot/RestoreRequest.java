@@ -10,10 +10,10 @@ import java.util.Optional;
  *
  * @param skipHashCheck whether to restore without checking the SHA-256 at the end of the file
  */
-public record RestoreRequest(Path file, Places places, Member member, boolean skipHashCheck, Tuning tuning) {
+public record RestoreRequest(Path file, Directories directories, Member member, boolean skipHashCheck, Tuning tuning) {
 
     /** @param wal directory of the write-ahead log, if it is not inside {@code data} */
-    public record Places(Path data, Optional<Path> wal) {}
+    public record Directories(Path data, Optional<Path> wal) {}
 
     /**
      * @param peerUrls where the other members reach this one, separated by commas
@@ -27,8 +27,8 @@ public record RestoreRequest(Path file, Places places, Member member, boolean sk
     /** The arguments for {@code etcdutl} or {@code etcdctl}. */
     List<String> words() {
         List<String> words = new ArrayList<>(List.of("snapshot", "restore", file.toString()));
-        words.add("--data-dir=" + places.data());
-        places.wal().ifPresent(wal -> words.add("--wal-dir=" + wal));
+        words.add("--data-dir=" + directories.data());
+        directories.wal().ifPresent(wal -> words.add("--wal-dir=" + wal));
         words.add("--name=" + member.name());
         words.add("--initial-cluster=" + member.cluster());
         words.add("--initial-cluster-token=" + member.token());

@@ -48,9 +48,9 @@ public record RestoreTool(Path path, EtcdVersion version) {
         if (host.files().stat(path).isEmpty()) {
             return Optional.empty();
         }
-        String told = host.run(ShellCommand.reads("env", "ETCDCTL_API=3", path, "version"))
+        String printed = host.run(ShellCommand.reads("env", "ETCDCTL_API=3", path, "version"))
                 .text();
-        Matcher version = VERSION.matcher(told);
+        Matcher version = VERSION.matcher(printed);
         return version.find()
                 ? EtcdVersion.parse(version.group(1)).map(number -> new RestoreTool(path, number))
                 : Optional.empty();
@@ -96,12 +96,12 @@ public record RestoreTool(Path path, EtcdVersion version) {
     }
 
     private static String complaint(CommandResult result) {
-        String told = result.errorText()
+        String printed = result.errorText()
                 .lines()
                 .filter(line -> line.startsWith(ERROR))
                 .map(line -> line.substring(ERROR.length()))
                 .collect(Collectors.joining("; "));
-        return told.isEmpty() ? result.errorText().strip() : told;
+        return printed.isEmpty() ? result.errorText().strip() : printed;
     }
 
     /** Its name and version, such as {@code etcdutl 3.5.30}. */

@@ -119,10 +119,10 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole, Optiona
 
     /** Shows each target that could not be inspected once, with the first reason. */
     private void unseen(LineSink out) {
-        List<String> told = new ArrayList<>();
+        List<String> listedTargets = new ArrayList<>();
         for (PlanRow row : rows(PlanRow.State.UNSEEN)) {
-            if (!told.contains(row.target())) {
-                told.add(row.target());
+            if (!listedTargets.contains(row.target())) {
+                listedTargets.add(row.target());
                 out.words("could not look at " + row.target() + ": " + row.why());
                 row.changes().forEach(change -> show(change, out));
             }

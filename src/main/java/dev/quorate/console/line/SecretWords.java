@@ -74,7 +74,7 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
     }
 
     String ofShell(Word command) {
-        return Secrecy.SHELL.shown(command.text(), new Place("", this));
+        return Secrecy.SHELL.shown(command.text(), new WordContext("", this));
     }
 
     /** The text to show for each word of {@code line}, except for the command words of an old spelling. */
@@ -121,7 +121,7 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
 
     /** The text to show for {@code value} of {@code flag}. */
     public String of(Flag<?> flag, String value) {
-        return flag.type().secrecy().shown(value, new Place("", this));
+        return flag.type().secrecy().shown(value, new WordContext("", this));
     }
 
     private String shown(Flag<?> flag, Scan.Given given) {
@@ -162,7 +162,7 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
                     " ", words.subList(0, index).stream().map(Word::text).toList());
             Word word = words.get(index);
             boolean compared = lengths && word.quoted() && secrecy.equals(Secrecy.CONDITION);
-            shown.put(word, compared ? length(word.text()) : secrecy.shown(word.text(), new Place(before, this)));
+            shown.put(word, compared ? length(word.text()) : secrecy.shown(word.text(), new WordContext(before, this)));
         }
     }
 
@@ -171,7 +171,7 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
         return "(" + RawText.bytes(value).length + " bytes)";
     }
 
-    private record Place(String before, SecretWords words) implements Secrecy.Line {
+    private record WordContext(String before, SecretWords words) implements Secrecy.Line {
 
         @Override
         public String value(String key, String value) {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the cluster in the background, every second and after every line, and runs {@code told} after each check. */
+/** Checks the cluster in the background, every second and after every line, and runs {@code afterCheck} after each check. */
 final class HealthWatch implements AutoCloseable {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -26,7 +26,7 @@ final class HealthWatch implements AutoCloseable {
 
     private final Sessions sessions;
     private final HealthSource look;
-    private final Runnable told;
+    private final Runnable afterCheck;
     private final BooleanSupplier paused;
     private final Semaphore wanted = new Semaphore(0);
     private volatile @Nullable Seen seen;
@@ -36,11 +36,11 @@ final class HealthWatch implements AutoCloseable {
     private record Seen(EtcdSettings cluster, Optional<Login> login, SeenHealth health) {}
 
     /** @param paused whether a live view hides the prompt, so that no checks are needed */
-    HealthWatch(Sessions sessions, HealthSource look, Runnable told, BooleanSupplier paused) {
+    HealthWatch(Sessions sessions, HealthSource look, Runnable afterCheck, BooleanSupplier paused) {
         this.paused = paused;
         this.sessions = sessions;
         this.look = look;
-        this.told = told;
+        this.afterCheck = afterCheck;
     }
 
     void start() {
@@ -104,7 +104,7 @@ final class HealthWatch implements AutoCloseable {
             // The line that needs the cluster reports what is wrong; the prompt shows that the health is unknown.
             seen = null;
         }
-        told.run();
+        afterCheck.run();
     }
 
     @Override

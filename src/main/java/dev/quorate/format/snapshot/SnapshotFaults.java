@@ -114,17 +114,17 @@ public final class SnapshotFaults {
     }
 
     public static OperatorException unreadable(Path file, IOException thrown) {
-        return told("cannot read " + file, thrown, "name a file that snapshot save wrote");
+        return ioFailure("cannot read " + file, thrown, "name a file that snapshot save wrote");
     }
 
     public static OperatorException unwritable(Path file, IOException thrown) {
-        return told(
+        return ioFailure(
                 "cannot write " + file,
                 thrown,
                 "nothing was saved, and an existing file was not changed: choose another place, or make room");
     }
 
-    private static OperatorException told(String what, IOException thrown, String hint) {
+    private static OperatorException ioFailure(String what, IOException thrown, String hint) {
         if (thrown instanceof ClosedByInterruptException || thrown instanceof FileLockInterruptionException) {
             return new OperatorException(Failure.INTERRUPTION, thrown);
         }

@@ -49,7 +49,7 @@ public final class PlanRunner {
 
     /** Like {@link #run(Plan, PlanListener, PlanQuestions)}, but every change must pass {@code gate}. */
     public PlanReport run(Plan plan, PlanListener listener, PlanQuestions operator, StepGate gate) {
-        Manner changing = new Manner(_ -> run -> run.make(gate), StageFailure::of, true, operator);
+        RunMode changing = new RunMode(_ -> run -> run.make(gate), StageFailure::of, true, operator);
         try (PlanMeter meter = new PlanMeter()) {
             return take(plan, new OneAtATime(listener, meter), changing);
         }
@@ -63,7 +63,7 @@ public final class PlanRunner {
      * @throws OperatorException with {@link ExitCode#INTERRUPTED} if the operator interrupted it
      */
     public PlanReport preview(Plan plan, PlanListener listener) {
-        Manner looking = new Manner(
+        RunMode looking = new RunMode(
                 earlier -> {
                     Optional<String> awaited = lastOpen(earlier);
                     return run -> run.look(awaited);
@@ -83,7 +83,7 @@ public final class PlanRunner {
 
     /** Turns the outcomes of a stage into an exception, if the stage failed. */
     @FunctionalInterface
-    private interface Wording {
+    private interface FailureRule {
         Optional<OperatorException> of(Plan plan, Stage stage, List<StepOutcome> outcomes);
     }
 
@@ -94,9 +94,9 @@ public final class PlanRunner {
      * @param stops whether a failed step stops the steps that wait for it
      * @param operator who answers the questions of the stages
      */
-    private record Manner(
+    private record RunMode(
             Function<List<StepOutcome>, ParallelWork.Work<StepRun, StepOutcome>> workAfter,
-            Wording wording,
+            FailureRule failureRule,
             boolean stops,
             PlanQuestions operator) {
         Work after(List<StepOutcome> earlier) {
@@ -107,7 +107,7 @@ public final class PlanRunner {
     /** What is done with each step of a stage. */
     private record Work(ParallelWork.Work<StepRun, StepOutcome> on, boolean stops, PlanQuestions operator) {}
 
-    private PlanReport take(Plan plan, PlanListener listener, Manner manner) {
+    private PlanReport take(Plan plan, PlanListener listener, RunMode mode) {
         Instant start = clock.instant();
         listener.planStarted(plan);
         List<StepOutcome> outcomes = new ArrayList<>();
@@ -116,8 +116,8 @@ public final class PlanRunner {
             if (stage.branch().filter(broken::containsKey).isPresent()) {
                 continue;
             }
-            List<StepOutcome> taken = takeStage(plan, stage, listener, manner.after(outcomes));
-            Optional<OperatorException> failure = manner.wording().of(plan, stage, taken);
+            List<StepOutcome> taken = takeStage(plan, stage, listener, mode.after(outcomes));
+            Optional<OperatorException> failure = mode.failureRule().of(plan, stage, taken);
             if (failure.isPresent()) {
                 broken.put(branchToLeaveOut(stage, failure.get()), failure.get());
             }

@@ -130,12 +130,12 @@ public final class ClusterProbe {
                 endpoint -> client.at(endpoint).membership().list(false);
         List<Reply<MemberList>> lists = EndpointQuery.untilFirst(client.endpoints(), left(time.silent()), call);
         while (!lists.isEmpty() && lists.getLast().value().isEmpty()) {
-            List<Endpoint> hopeful = EndpointQuery.hopeful(client, lists);
+            List<Endpoint> slow = EndpointQuery.slowButListening(client, lists);
             Duration waited = spent();
-            if (hopeful.isEmpty() || left(time.whole()).isZero()) {
+            if (slow.isEmpty() || left(time.whole()).isZero()) {
                 return lists;
             }
-            lists = EndpointQuery.updated(lists, waited, EndpointQuery.untilFirst(hopeful, left(time.whole()), call));
+            lists = EndpointQuery.updated(lists, waited, EndpointQuery.untilFirst(slow, left(time.whole()), call));
         }
         return lists;
     }
@@ -166,7 +166,7 @@ public final class ClusterProbe {
             return replies;
         }
         return EndpointQuery.updated(
-                replies, waited, EndpointQuery.ask(EndpointQuery.hopeful(client, replies), more, call));
+                replies, waited, EndpointQuery.ask(EndpointQuery.slowButListening(client, replies), more, call));
     }
 
     /** The session's endpoints and the members' own, each address once. */

@@ -71,7 +71,7 @@ final class ChangePreview {
      * Describes the changes: {@code 2 keys will be written, 1 deleted}. {@code happens} is {@code will be} or a similar
      * phrase.
      */
-    String told(String happens) {
+    String summary(String happens) {
         if (written == 0) {
             return keys(deleted) + " " + happens + " deleted";
         }

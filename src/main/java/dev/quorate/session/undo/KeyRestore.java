@@ -49,10 +49,10 @@ public final class KeyRestore {
         preview.show(line.hex(), line::note);
         Set<Long> leases = leases(line, preview);
         if (line.dryRun()) {
-            line.note(preview.told("would be"));
+            line.note(preview.summary("would be"));
             return;
         }
-        new Confirmation(line).of(new Risk.Disruption(preview.told("will be")));
+        new Confirmation(line).of(new Risk.Disruption(preview.summary("will be")));
         write(line, changes, new GuardedWrites(connections.client().keys(), leases, journal.begin()));
     }
 

@@ -16,10 +16,10 @@ import java.util.stream.StreamSupport;
  * Adds each id a second time to JSON and YAML, as hexadecimal text. The number alone is of little use: everything else
  * writes ids in hexadecimal, and parsers that read numbers as doubles round it (etcd#9535, #19262).
  */
-public record HexIds(View view, boolean members, Place place) implements View {
+public record HexIds(View view, boolean members, Position position) implements View {
 
     /** Where the hexadecimal text of an id is written. */
-    enum Place {
+    enum Position {
         BESIDE,
         /** In place of the number, as etcdctl 3.7 does for members. */
         INSTEAD
@@ -29,17 +29,17 @@ public record HexIds(View view, boolean members, Place place) implements View {
 
     /** {@code view} with hexadecimal ids if {@code hex} is set, unless the output follows a release of etcdctl. */
     public static View beside(View view, boolean hex) {
-        return hex ? new HexIds(view, false, Place.BESIDE) : view;
+        return hex ? new HexIds(view, false, Position.BESIDE) : view;
     }
 
     /** As {@link #beside}, for views of members, where etcdctl 3.7 writes the text instead of the number. */
     public static View ofMembers(View view, boolean hex) {
-        return hex ? new HexIds(view, true, Place.BESIDE) : view;
+        return hex ? new HexIds(view, true, Position.BESIDE) : view;
     }
 
     /** {@code tree} with hexadecimal text instead of numeric ids. */
     public static Tree instead(Tree tree) {
-        return withHex(tree, Place.INSTEAD);
+        return withHex(tree, Position.INSTEAD);
     }
 
     /** etcdctl itself writes only numbers, or since 3.7 only text for members. */
@@ -49,22 +49,22 @@ public record HexIds(View view, boolean members, Place place) implements View {
             return this;
         }
         return members && release.since(Compat.V3_7)
-                ? new HexIds(view.as(release), true, Place.INSTEAD)
+                ? new HexIds(view.as(release), true, Position.INSTEAD)
                 : view.as(release);
     }
 
     @Override
     public Tree tree() {
-        return withHex(view.tree(), place);
+        return withHex(view.tree(), position);
     }
 
-    private static Tree withHex(Tree tree, Place place) {
+    private static Tree withHex(Tree tree, Position position) {
         return switch (tree) {
             case Tree.Array array ->
                 Tree.array(StreamSupport.stream(array.items().spliterator(), false)
-                        .map(item -> withHex(item, place))
+                        .map(item -> withHex(item, position))
                         .toList());
-            case Tree.Fields fields -> fields(fields.entries(), place);
+            case Tree.Fields fields -> fields(fields.entries(), position);
             case Tree.Text text -> text;
             case Tree.Binary binary -> binary;
             case Tree.Number number -> number;
@@ -73,12 +73,12 @@ public record HexIds(View view, boolean members, Place place) implements View {
         };
     }
 
-    private static Tree fields(Iterable<Entry<String, Tree>> entries, Place place) {
+    private static Tree fields(Iterable<Entry<String, Tree>> entries, Position position) {
         Map<String, Tree> fields = new LinkedHashMap<>();
         for (Entry<String, Tree> entry : entries) {
-            fields.put(entry.getKey(), withHex(entry.getValue(), place));
+            fields.put(entry.getKey(), withHex(entry.getValue(), position));
             if (IDS.contains(entry.getKey()) && entry.getValue() instanceof Tree.Number number) {
-                String suffix = place == Place.BESIDE ? "_hex" : "";
+                String suffix = position == Position.BESIDE ? "_hex" : "";
                 String hex = Long.toHexString(number.value().longValue());
                 fields.put(entry.getKey() + suffix, Tree.of(hex));
             }

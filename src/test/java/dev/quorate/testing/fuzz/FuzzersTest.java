@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs each fuzzer briefly, and holds what the frame takes for a fault. */
+/** Runs each fuzzer briefly, and checks which outcomes count as a failure. */
 class FuzzersTest {
 
     private static final long SEED = 1;

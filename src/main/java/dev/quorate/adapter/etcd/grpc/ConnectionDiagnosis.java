@@ -83,8 +83,8 @@ final class ConnectionDiagnosis {
             look.cancel(true);
             return EndpointProbe.silent(dialTimeout);
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof OperatorException told) {
-                throw told;
+            if (e.getCause() instanceof OperatorException explained) {
+                throw explained;
             }
             throw new IllegalStateException(e.getCause());
         }

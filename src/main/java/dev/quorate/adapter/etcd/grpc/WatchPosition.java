@@ -13,7 +13,7 @@ import java.util.List;
 final class WatchPosition {
 
     private long next;
-    private int toldOfNext;
+    private int deliveredOfNext;
     private int leftOut;
 
     /** @param startRevision first revision to report, 0 for new events only */
@@ -28,7 +28,7 @@ final class WatchPosition {
 
     /** Records that a new stream starts at {@link #next()}. */
     void restart() {
-        leftOut = toldOfNext;
+        leftOut = deliveredOfNext;
     }
 
     /** The events of {@code response} that have not been reported yet; they count as reported from now on. */
@@ -41,12 +41,12 @@ final class WatchPosition {
                 response.getEventsList().stream().filter(this::isFresh).toList();
         long last = revision(response.getEvents(response.getEventsCount() - 1));
         if (response.getFragment()) {
-            int told = (int)
+            int delivered = (int)
                     fresh.stream().filter(event -> revision(event) == last).count();
-            toldOfNext = last == next ? toldOfNext + told : told;
+            deliveredOfNext = last == next ? deliveredOfNext + delivered : delivered;
             next = last;
         } else {
-            toldOfNext = 0;
+            deliveredOfNext = 0;
             next = last + 1;
         }
         return fresh;
@@ -59,7 +59,7 @@ final class WatchPosition {
     private void passQuietly(WatchAnswer response) {
         boolean begins = response.getCreated() && next == 0;
         boolean progress = !response.getCreated() && !response.getCanceled() && response.getWatchId() >= 0;
-        if (begins || (progress && toldOfNext == 0)) {
+        if (begins || (progress && deliveredOfNext == 0)) {
             next = Math.max(next, response.getHeader().getRevision() + 1);
         }
     }

@@ -26,9 +26,9 @@ final class HostKeyCheck implements HostKeyVerifier {
         HostKey shown = HostKey.of(key);
         seen = shown;
         return switch (known.judge(stop.place(), shown)) {
-            case KnownHosts.Verdict.Known _ -> true;
-            case KnownHosts.Verdict.Unknown _ -> stop.acceptNew() && accepted(shown);
-            case KnownHosts.Verdict.Changed _, KnownHosts.Verdict.Revoked _ -> false;
+            case KnownHosts.Match.Known _ -> true;
+            case KnownHosts.Match.Unknown _ -> stop.acceptNew() && accepted(shown);
+            case KnownHosts.Match.Changed _, KnownHosts.Match.Revoked _ -> false;
         };
     }
 

@@ -32,7 +32,7 @@ final class HostKeyMessages {
                 ExitCode.BAD_CONNECTION);
     }
 
-    static Failure changed(SshHop stop, HostKey key, KnownHosts.Verdict.Changed known) {
+    static Failure changed(SshHop stop, HostKey key, KnownHosts.Match.Changed known) {
         return new Failure(
                 "the host key of %s has changed: it now shows %s, line %d of %s has another"
                         .formatted(stop, key, known.line(), known.file()),
@@ -43,7 +43,7 @@ final class HostKeyMessages {
                 ExitCode.BAD_CONNECTION);
     }
 
-    static Failure revoked(SshHop stop, HostKey key, KnownHosts.Verdict.Revoked known) {
+    static Failure revoked(SshHop stop, HostKey key, KnownHosts.Match.Revoked known) {
         return new Failure(
                 "the host key of %s is revoked in line %d of %s: %s".formatted(stop, known.line(), known.file(), key),
                 "do not log in there; find out who shows a key that was withdrawn",

@@ -32,36 +32,36 @@ final class KnownHosts {
     }
 
     /** What the files say about a key. */
-    sealed interface Verdict {
-        record Known() implements Verdict {}
+    sealed interface Match {
+        record Known() implements Match {}
 
-        record Unknown() implements Verdict {}
-
-        /** @param line counted from 1 */
-        record Changed(Path file, int line) implements Verdict {}
+        record Unknown() implements Match {}
 
         /** @param line counted from 1 */
-        record Revoked(Path file, int line) implements Verdict {}
+        record Changed(Path file, int line) implements Match {}
+
+        /** @param line counted from 1 */
+        record Revoked(Path file, int line) implements Match {}
     }
 
     /** @param place {@code host} or {@code [host]:port} */
-    Verdict judge(String place, HostKey key) {
+    Match judge(String place, HostKey key) {
         List<KnownHostEntry> entries = entriesFor(place);
         Optional<KnownHostEntry> revoked = entries.stream()
                 .filter(entry -> entry.revoked() && entry.key().equals(key))
                 .findFirst();
         if (revoked.isPresent()) {
-            return new Verdict.Revoked(revoked.get().file(), revoked.get().line());
+            return new Match.Revoked(revoked.get().file(), revoked.get().line());
         }
         List<KnownHostEntry> trusted =
                 entries.stream().filter(entry -> !entry.revoked()).toList();
         if (trusted.stream().anyMatch(entry -> entry.key().equals(key))) {
-            return new Verdict.Known();
+            return new Match.Known();
         }
         return trusted.stream()
                 .min(Comparator.comparing(entry -> !entry.key().type().equals(key.type())))
-                .<Verdict>map(entry -> new Verdict.Changed(entry.file(), entry.line()))
-                .orElseGet(Verdict.Unknown::new);
+                .<Match>map(entry -> new Match.Changed(entry.file(), entry.line()))
+                .orElseGet(Match.Unknown::new);
     }
 
     /** The host key algorithms to ask a server for, because keys of these types are known; empty if none are. */

@@ -78,7 +78,7 @@ final class Routes {
         int port = settings.port()
                 .orElseGet(() -> found.value("port").map(Routes::port).orElse(SSH_PORT));
         String user = settings.user().or(() -> found.value("user")).orElse(localUser);
-        List<Path> told = settings.identities().isEmpty()
+        List<Path> keyFiles = settings.identities().isEmpty()
                 ? found.identities().stream()
                         .map(word -> path(word, address, user))
                         .toList()
@@ -88,8 +88,8 @@ final class Routes {
                 address,
                 port,
                 user,
-                told.isEmpty() ? defaultIdentities() : told,
-                !told.isEmpty()
+                keyFiles.isEmpty() ? defaultIdentities() : keyFiles,
+                !keyFiles.isEmpty()
                         && (!settings.identities().isEmpty()
                                 || found.value("identitiesonly").orElse("no").equals("yes")),
                 knownHosts(

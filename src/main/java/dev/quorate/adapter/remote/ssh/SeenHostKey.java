@@ -42,19 +42,19 @@ public final class SeenHostKey {
 
     public Standing standing() {
         return switch (known.judge(stop.place(), key)) {
-            case KnownHosts.Verdict.Known _ -> Standing.KNOWN;
-            case KnownHosts.Verdict.Unknown _ -> Standing.UNKNOWN;
-            case KnownHosts.Verdict.Changed _ -> Standing.CHANGED;
-            case KnownHosts.Verdict.Revoked _ -> Standing.REVOKED;
+            case KnownHosts.Match.Known _ -> Standing.KNOWN;
+            case KnownHosts.Match.Unknown _ -> Standing.UNKNOWN;
+            case KnownHosts.Match.Changed _ -> Standing.CHANGED;
+            case KnownHosts.Match.Revoked _ -> Standing.REVOKED;
         };
     }
 
     /** @throws OperatorException if the key has changed or is revoked, naming file and line */
     public void refuseContradiction() {
         Failure failure = switch (known.judge(stop.place(), key)) {
-            case KnownHosts.Verdict.Changed changed -> HostKeyMessages.changed(stop, key, changed);
-            case KnownHosts.Verdict.Revoked revoked -> HostKeyMessages.revoked(stop, key, revoked);
-            case KnownHosts.Verdict.Known _, KnownHosts.Verdict.Unknown _ -> null;
+            case KnownHosts.Match.Changed changed -> HostKeyMessages.changed(stop, key, changed);
+            case KnownHosts.Match.Revoked revoked -> HostKeyMessages.revoked(stop, key, revoked);
+            case KnownHosts.Match.Known _, KnownHosts.Match.Unknown _ -> null;
         };
         if (failure != null) {
             throw new OperatorException(failure);

@@ -99,7 +99,7 @@ final class SshConnector {
             return joined(clients.client(check), stop, before);
         } catch (IOException e) {
             HostKey key = check.seen().orElse(null);
-            if (key == null || known.judge(stop.place(), key) instanceof KnownHosts.Verdict.Known) {
+            if (key == null || known.judge(stop.place(), key) instanceof KnownHosts.Match.Known) {
                 throw failure(stop, e);
             }
             admit(stop, key, known);
@@ -136,16 +136,16 @@ final class SshConnector {
 
     private void admit(SshHop stop, HostKey key, KnownHosts known) throws InterruptedException {
         switch (known.judge(stop.place(), key)) {
-            case KnownHosts.Verdict.Known _ -> {}
-            case KnownHosts.Verdict.Unknown _ -> {
+            case KnownHosts.Match.Known _ -> {}
+            case KnownHosts.Match.Unknown _ -> {
                 if (!secrets.person() || !secrets.agrees(HostKeyMessages.question(stop, key))) {
                     throw new OperatorException(HostKeyMessages.unknown(stop, key));
                 }
                 known.add(stop.place(), key);
             }
-            case KnownHosts.Verdict.Changed changed ->
+            case KnownHosts.Match.Changed changed ->
                 throw new OperatorException(HostKeyMessages.changed(stop, key, changed));
-            case KnownHosts.Verdict.Revoked revoked ->
+            case KnownHosts.Match.Revoked revoked ->
                 throw new OperatorException(HostKeyMessages.revoked(stop, key, revoked));
         }
     }

@@ -25,7 +25,7 @@ public record HostInspection(List<Line> lines) {
         }
     }
 
-    private static final ShellScript SCRIPT = ShellScript.file("host-look", "inspect the host");
+    private static final ShellScript SCRIPT = ShellScript.file("host-inspection", "inspect the host");
 
     public HostInspection {
         lines = List.copyOf(lines);

@@ -41,12 +41,12 @@ public final class AccessCommands implements CommandGroup {
 
     private void can(Invocation line) {
         Access access = connections.client().access();
-        var wish = new AccessQuery(line.get(AccessWords.USER), line.get(RIGHT), KEYS.of(line));
-        AccessDecision verdict = AccessDecision.on(wish, access);
-        if (verdict.idle()) {
+        var query = new AccessQuery(line.get(AccessWords.USER), line.get(RIGHT), KEYS.of(line));
+        AccessDecision decision = AccessDecision.on(query, access);
+        if (decision.idle()) {
             line.note("authentication is off: every client has full access");
         }
-        line.print(new AccessDecisionView(verdict));
-        verdict.requireAllowed();
+        line.print(new AccessDecisionView(decision));
+        decision.requireAllowed();
     }
 }

@@ -17,16 +17,16 @@ import java.util.Optional;
  * @param idle whether authentication is disabled, so that etcd checks no permissions
  */
 record AccessDecision(
-        AccessQuery wish, boolean allowed, List<String> roles, List<GrantingPermission> grounds, boolean idle) {
+        AccessQuery query, boolean allowed, List<String> roles, List<GrantingPermission> grounds, boolean idle) {
 
-    static AccessDecision on(AccessQuery wish, Access access) {
-        List<String> roles = access.rolesOf(wish.user()).names();
+    static AccessDecision on(AccessQuery query, Access access) {
+        List<String> roles = access.rolesOf(query.user()).names();
         boolean idle = isOff(access);
         if (roles.contains(RootUser.NAME)) {
-            return new AccessDecision(wish, true, roles, List.of(GrantingPermission.ofRoot()), idle);
+            return new AccessDecision(query, true, roles, List.of(GrantingPermission.ofRoot()), idle);
         }
-        Interval wanted = Interval.of(wish.keys());
-        List<GrantingPermission> grounds = grounds(wish, wanted, roles, access);
+        Interval wanted = Interval.of(query.keys());
+        List<GrantingPermission> grounds = grounds(query, wanted, roles, access);
         List<Interval> granted =
                 grounds.stream().flatMap(ground -> ground.interval().stream()).toList();
         Optional<GrantingPermission> sufficient = grounds.stream()
@@ -34,16 +34,16 @@ record AccessDecision(
                         ground.interval().filter(part -> part.covers(wanted)).isPresent())
                 .findFirst();
         return new AccessDecision(
-                wish, wanted.coveredBy(granted), roles, sufficient.map(List::of).orElse(grounds), idle);
+                query, wanted.coveredBy(granted), roles, sufficient.map(List::of).orElse(grounds), idle);
     }
 
     private static List<GrantingPermission> grounds(
-            AccessQuery wish, Interval wanted, List<String> roles, Access access) {
+            AccessQuery query, Interval wanted, List<String> roles, Access access) {
         List<GrantingPermission> grounds = new ArrayList<>();
         for (String role : roles) {
             for (Permission permission : access.permissionsOf(role).permissions()) {
                 boolean concerns = Interval.of(permission.range()).overlaps(wanted);
-                if (concerns && wish.right().grantedBy(permission)) {
+                if (concerns && query.right().grantedBy(permission)) {
                     grounds.add(new GrantingPermission(role, Optional.of(permission)));
                 }
             }
@@ -69,7 +69,7 @@ record AccessDecision(
             return;
         }
         String role = roles.isEmpty() ? "ROLE" : roles.getFirst();
-        String hint = "role grant-permission " + role + " " + wish.right().verb() + " KEY allows it";
-        throw OperatorException.of(ExitCode.ERROR, wish.user() + " may not " + wish.deed(), hint);
+        String hint = "role grant-permission " + role + " " + query.right().verb() + " KEY allows it";
+        throw OperatorException.of(ExitCode.ERROR, query.user() + " may not " + query.deed(), hint);
     }
 }

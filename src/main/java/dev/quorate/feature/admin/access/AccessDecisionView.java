@@ -8,20 +8,20 @@ import dev.quorate.session.view.PermissionText;
 import java.util.List;
 import java.util.stream.Collectors;
 
-record AccessDecisionView(AccessDecision verdict) implements View {
+record AccessDecisionView(AccessDecision decision) implements View {
 
     @Override
     public Tree tree() {
-        AccessQuery wish = verdict.wish();
+        AccessQuery query = decision.query();
         return Tree.fields()
-                .put("allowed", verdict.allowed())
-                .put("user", wish.user())
-                .put("right", wish.right().verb())
-                .put("key", Tree.of(wish.keys().key().unsafeArray()))
-                .put("range_end", Tree.of(wish.keys().end().unsafeArray()))
+                .put("allowed", decision.allowed())
+                .put("user", query.user())
+                .put("right", query.right().verb())
+                .put("key", Tree.of(query.keys().key().unsafeArray()))
+                .put("range_end", Tree.of(query.keys().end().unsafeArray()))
                 .put(
                         "grounds",
-                        Tree.array(verdict.grounds().stream()
+                        Tree.array(decision.grounds().stream()
                                 .map(GrantingPermission::tree)
                                 .toList()))
                 .build();
@@ -29,41 +29,41 @@ record AccessDecisionView(AccessDecision verdict) implements View {
 
     @Override
     public Table table() {
-        AccessQuery wish = verdict.wish();
+        AccessQuery query = decision.query();
         return Table.leftAligned(
                 List.of("allowed", "user", "right", "keys", "by"),
                 List.of(List.of(
-                        answer(), wish.user(), wish.right().verb(), PermissionText.cell(wish.keys()), grounds())));
+                        answer(), query.user(), query.right().verb(), PermissionText.cell(query.keys()), grounds())));
     }
 
     @Override
     public void lines(LineSink out) {
-        AccessQuery wish = verdict.wish();
-        String may = verdict.allowed() ? " may " : " may not ";
-        out.line(answer() + ": " + wish.user() + may + wish.deed() + why());
+        AccessQuery query = decision.query();
+        String may = decision.allowed() ? " may " : " may not ";
+        out.line(answer() + ": " + query.user() + may + query.deed() + why());
     }
 
     private String answer() {
-        return verdict.allowed() ? "yes" : "no";
+        return decision.allowed() ? "yes" : "no";
     }
 
     private String grounds() {
-        return verdict.grounds().stream().map(GrantingPermission::text).collect(Collectors.joining("; "));
+        return decision.grounds().stream().map(GrantingPermission::text).collect(Collectors.joining("; "));
     }
 
     private String why() {
-        if (verdict.allowed()) {
+        if (decision.allowed()) {
             return ", by " + grounds();
         }
-        if (!verdict.grounds().isEmpty()) {
+        if (!decision.grounds().isEmpty()) {
             return ", only a part of it, by " + grounds();
         }
-        return verdict.roles().isEmpty() ? "; no roles" : "; roles: " + String.join(", ", verdict.roles());
+        return decision.roles().isEmpty() ? "; no roles" : "; roles: " + String.join(", ", decision.roles());
     }
 
     @Override
     public void fields(LineSink out) {
-        out.line("\"Allowed\" : " + verdict.allowed());
-        verdict.grounds().forEach(ground -> out.line("\"By\" : \"" + ground.text() + "\""));
+        out.line("\"Allowed\" : " + decision.allowed());
+        decision.grounds().forEach(ground -> out.line("\"By\" : \"" + ground.text() + "\""));
     }
 }

@@ -95,7 +95,7 @@ final class JournalFollower {
     private final class Taking implements CommandOutput {
 
         private final ByteArrayOutputStream remarks = new ByteArrayOutputStream();
-        private boolean told;
+        private boolean warned;
 
         @Override
         public void output(byte[] bytes) {
@@ -106,8 +106,8 @@ final class JournalFollower {
         public void errors(byte[] bytes) {
             remarks.writeBytes(bytes);
             Optional<JournalAccess> access = JournalAccess.of(all());
-            if (!told && access.isPresent()) {
-                told = true;
+            if (!warned && access.isPresent()) {
+                warned = true;
                 begin(access.get());
             }
         }

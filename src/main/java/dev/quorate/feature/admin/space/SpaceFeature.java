@@ -3,7 +3,7 @@ package dev.quorate.feature.admin.space;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
-import dev.quorate.feature.admin.space.SpaceRecovery.SnapshotPlace;
+import dev.quorate.feature.admin.space.SpaceRecovery.SnapshotDestination;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.session.EndpointSurvey;
 import java.util.List;
@@ -21,10 +21,10 @@ public record SpaceFeature(SharedServices shared, SnapshotTaker snapshots) imple
         PolicyFlags policies = new PolicyFlags(shared.sessions(), shared.home(), shared::clusterHosts, survey);
         RollingDefrag defrag =
                 new RollingDefrag(new EndpointSurvey(shared.sessions(), shared.connections()), shared.connections());
-        SnapshotPlace place = new SnapshotPlace(shared.sessions(), shared.home(), shared.clock(), snapshots);
+        SnapshotDestination destination = new SnapshotDestination(shared.sessions(), shared.home(), shared.clock(), snapshots);
         return List.of(
                 new TreeCommands(shared.connections()),
                 new DefragCommands(defrag, survey, policies, shared::apiOperations),
-                new SpaceCommands(survey, new SpaceRecovery(survey, policies, place, shared::apiOperations)));
+                new SpaceCommands(survey, new SpaceRecovery(survey, policies, destination, shared::apiOperations)));
     }
 }

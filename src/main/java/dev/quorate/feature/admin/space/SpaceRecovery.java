@@ -25,7 +25,7 @@ final class SpaceRecovery {
 
     private final SpaceSurvey survey;
     private final PolicyFlags policies;
-    private final SnapshotPlace snapshots;
+    private final SnapshotDestination snapshots;
     private final Supplier<ApiOperationRunner> operations;
 
     /**
@@ -33,7 +33,7 @@ final class SpaceRecovery {
      *
      * @param clock for the time in their names
      */
-    record SnapshotPlace(Sessions sessions, QuorateHome home, Clock clock, SnapshotTaker taker) {
+    record SnapshotDestination(Sessions sessions, QuorateHome home, Clock clock, SnapshotTaker taker) {
 
         Path file(long clusterId) {
             Path folder = sessions.current().cluster().map(home::cluster).orElseGet(() -> home.seen(clusterId));
@@ -44,7 +44,7 @@ final class SpaceRecovery {
     SpaceRecovery(
             SpaceSurvey survey,
             PolicyFlags policies,
-            SnapshotPlace snapshots,
+            SnapshotDestination snapshots,
             Supplier<ApiOperationRunner> operations) {
         this.survey = survey;
         this.policies = policies;

@@ -31,7 +31,7 @@ record Deletion(long count, Bytes first, Bytes last) {
     }
 
     /** Describes the deletion; {@code happens} is {@code will be deleted} or a similar phrase. */
-    String told(String happens) {
+    String summary(String happens) {
         if (count == 0) {
             return "no key " + happens;
         }

@@ -35,7 +35,7 @@ final class DeletionGuard {
     }
 
     private Risk risk(KeyRange range, Deletion deletion) {
-        String consequence = deletion.told("will be deleted");
+        String consequence = deletion.summary("will be deleted");
         if (range.isEverything()) {
             consequence = "everything: " + consequence;
         } else if (deletion.count() < MANY) {

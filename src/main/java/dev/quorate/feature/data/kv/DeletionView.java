@@ -34,6 +34,6 @@ record DeletionView(Deletion deletion, boolean hex) implements View {
 
     @Override
     public void lines(LineSink out) {
-        out.line(deletion.told("would be deleted"));
+        out.line(deletion.summary("would be deleted"));
     }
 }

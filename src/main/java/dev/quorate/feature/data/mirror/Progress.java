@@ -12,7 +12,7 @@ final class Progress {
     private final LongConsumer count;
     private final Consumer<String> note;
     private final LongAdder total = new LongAdder();
-    private long told = System.nanoTime();
+    private long lastReport = System.nanoTime();
     private long revision;
 
     Progress(Duration interval, LongConsumer count, Consumer<String> note) {
@@ -41,8 +41,8 @@ final class Progress {
     /** Reports the number of changes if the interval has passed. */
     void tick() {
         long now = System.nanoTime();
-        if (now - told >= interval.toNanos()) {
-            told = now;
+        if (now - lastReport >= interval.toNanos()) {
+            lastReport = now;
             count.accept(total.sum());
         }
     }

@@ -56,23 +56,23 @@ final class Traces {
     /**
      * Compacts the history up to the current revision.
      *
-     * @param told receives messages in etcdctl's wording
+     * @param report receives messages in etcdctl's wording
      */
-    void compact(Consumer<String> told) {
+    void compact(Consumer<String> report) {
         RangeRequest any = RangeRequest.of(KeyRange.prefix(prefix)).withLimit(1);
         long revision = client.keys().range(any).header().revision();
-        told.accept("Compacting with revision " + revision);
+        report.accept("Compacting with revision " + revision);
         client.keys().compact(revision, true);
-        told.accept("Compacted with revision " + revision);
+        report.accept("Compacted with revision " + revision);
     }
 
     /** Defragments one endpoint after another. */
-    void defragment(Consumer<String> told) {
+    void defragment(Consumer<String> report) {
         client.endpoints().forEach(endpoint -> {
             String name = GoText.quote(endpoint.text());
-            told.accept("Defragmenting " + name);
+            report.accept("Defragmenting " + name);
             client.maintenance().defragment(endpoint);
-            told.accept("Defragmented " + name);
+            report.accept("Defragmented " + name);
         });
     }
 }

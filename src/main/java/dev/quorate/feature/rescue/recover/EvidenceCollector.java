@@ -318,8 +318,8 @@ final class EvidenceCollector {
     private List<EndpointEvidence> each(EtcdClient client, EtcdSettings.Timeouts timeouts) throws InterruptedException {
         Function<Endpoint, EndpointEvidence> call = endpoint -> EndpointEvidence.of(client, endpoint, clock.instant());
         List<Reply<EndpointEvidence>> replies = EndpointQuery.ask(client.endpoints(), timeouts.dial(), call);
-        List<Endpoint> hopeful = EndpointQuery.hopeful(client, replies);
-        List<Reply<EndpointEvidence>> later = EndpointQuery.ask(hopeful, timeouts.command(), call);
+        List<Endpoint> slow = EndpointQuery.slowButListening(client, replies);
+        List<Reply<EndpointEvidence>> later = EndpointQuery.ask(slow, timeouts.command(), call);
         return Stream.concat(replies.stream(), later.stream())
                 .flatMap(reply -> reply.value().stream())
                 .toList();

@@ -95,7 +95,7 @@ final class RestoreLine {
                 .map(Path::of);
         return new RestoreRequest(
                 Path.of(file),
-                new RestoreRequest.Places(Path.of(data), wal),
+                new RestoreRequest.Directories(Path.of(data), wal),
                 member,
                 line.get(SKIP_HASH_CHECK),
                 new RestoreRequest.Tuning(bump, line.get(MEMORY_MAP)));

@@ -11,10 +11,10 @@ import java.nio.file.Path;
 final class RestorePaths {
 
     private final Host host;
-    private final RestoreRequest.Places wanted;
+    private final RestoreRequest.Directories wanted;
     private boolean thereBefore;
 
-    RestorePaths(Host host, RestoreRequest.Places wanted) {
+    RestorePaths(Host host, RestoreRequest.Directories wanted) {
         this.host = host;
         this.wanted = wanted;
     }

@@ -28,21 +28,21 @@ public final class SnapshotRestorer {
     }
 
     /** A restore that is ready to run: the file is complete, the directories are free, and {@code tool} can restore it. */
-    record Prepared(RestoreRequest request, RestorePaths places, RestoreTool tool, SnapshotStatus snapshot) {
+    record Prepared(RestoreRequest request, RestorePaths paths, RestoreTool tool, SnapshotStatus snapshot) {
 
         /** Describes the restore: {@code revision 7, 25 kB, into etcd1.etcd with etcdutl 3.5.30}. */
         String described() {
             return "revision " + snapshot.revision() + ", " + ByteSize.text(snapshot.totalSize()) + ", into "
-                    + request.places().data() + " with " + tool.name();
+                    + request.directories().data() + " with " + tool.name();
         }
     }
 
     /** @throws OperatorException if the file is damaged, a directory is not free, or there is no suitable tool */
     Prepared prepare(RestoreRequest request) throws InterruptedException {
-        RestorePaths places = new RestorePaths(host, request.places());
-        places.requireFree();
+        RestorePaths paths = new RestorePaths(host, request.directories());
+        paths.requireFree();
         Inspection snapshot = verified(request);
-        return new Prepared(request, places, tool(request, snapshot.clusterVersion()), snapshot.status());
+        return new Prepared(request, paths, tool(request, snapshot.clusterVersion()), snapshot.status());
     }
 
     /** @throws OperatorException if the tool fails; incomplete files are deleted then */
@@ -56,7 +56,7 @@ public final class SnapshotRestorer {
                     e.failure().withHint("nothing was restored, and incomplete files were removed"), e);
         } finally {
             if (!done) {
-                restore.places().clear();
+                restore.paths().clear();
             }
         }
     }

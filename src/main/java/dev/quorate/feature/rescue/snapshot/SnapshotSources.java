@@ -84,8 +84,8 @@ final class SnapshotSources {
         if (!answered(replies).isEmpty() || !left.isPositive()) {
             return replies;
         }
-        List<Endpoint> hopeful = EndpointQuery.hopeful(client, replies);
-        return EndpointQuery.updated(replies, first, EndpointQuery.ask(hopeful, left, call));
+        List<Endpoint> slow = EndpointQuery.slowButListening(client, replies);
+        return EndpointQuery.updated(replies, first, EndpointQuery.ask(slow, left, call));
     }
 
     private static List<Reply<EndpointStatus>> answered(List<Reply<EndpointStatus>> replies) {

@@ -65,7 +65,7 @@ final class TemporaryMember implements AutoCloseable {
     RestoreRequest restoreOf(Path snapshot) {
         return new RestoreRequest(
                 snapshot,
-                new RestoreRequest.Places(directory.resolve("data"), Optional.empty()),
+                new RestoreRequest.Directories(directory.resolve("data"), Optional.empty()),
                 new RestoreRequest.Member(NAME, peerUrl, NAME + "=" + peerUrl, NAME),
                 false,
                 new RestoreRequest.Tuning(0, 0));

@@ -32,9 +32,9 @@ class KnownHostsTest {
                 "[etcd2]:2222 " + KEY.text());
 
         assertThat(List.of("etcd1", "ETCD1", "10.0.0.1", "a.example.com", "[etcd2]:2222"))
-                .allSatisfy(place -> assertThat(known.judge(place, KEY)).isEqualTo(new KnownHosts.Verdict.Known()));
+                .allSatisfy(place -> assertThat(known.judge(place, KEY)).isEqualTo(new KnownHosts.Match.Known()));
         assertThat(List.of("etcd", "bad.example.com", "etcd2", "[etcd2]:22"))
-                .allSatisfy(place -> assertThat(known.judge(place, KEY)).isEqualTo(new KnownHosts.Verdict.Unknown()));
+                .allSatisfy(place -> assertThat(known.judge(place, KEY)).isEqualTo(new KnownHosts.Match.Unknown()));
     }
 
     @Test
@@ -67,14 +67,14 @@ class KnownHostsTest {
     void aKeyThatDiffersIsChangedAndTheLineOfItsTypeIsNamed() throws Exception {
         KnownHosts known = known("# hosts", "", "etcd1 " + RSA.text(), "etcd1 " + OTHER.text());
 
-        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Verdict.Changed(folder.resolve("known"), 4));
+        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Match.Changed(folder.resolve("known"), 4));
     }
 
     @Test
     void aServerCannotEscapeItsKnownKeyByShowingOneOfAnotherType() throws Exception {
         KnownHosts known = known("etcd1 " + RSA.text());
 
-        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Verdict.Changed(folder.resolve("known"), 1));
+        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Match.Changed(folder.resolve("known"), 1));
         assertThat(known.algorithms("etcd1")).containsExactly("rsa-sha2-512", "rsa-sha2-256", "ssh-rsa");
     }
 
@@ -83,8 +83,8 @@ class KnownHostsTest {
         KnownHosts known =
                 known("etcd1 " + KEY.text(), "@revoked * " + KEY.text(), "@cert-authority * " + OTHER.text());
 
-        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Verdict.Revoked(folder.resolve("known"), 2));
-        assertThat(known.judge("etcd9", OTHER)).isEqualTo(new KnownHosts.Verdict.Unknown());
+        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Match.Revoked(folder.resolve("known"), 2));
+        assertThat(known.judge("etcd9", OTHER)).isEqualTo(new KnownHosts.Match.Unknown());
     }
 
     @Test
@@ -96,7 +96,7 @@ class KnownHostsTest {
         known.add("[etcd2]:2222", OTHER);
 
         assertThat(Files.readAllLines(file)).containsExactly("etcd1 " + KEY.text(), "[etcd2]:2222 " + OTHER.text());
-        assertThat(known.judge("[etcd2]:2222", OTHER)).isEqualTo(new KnownHosts.Verdict.Known());
+        assertThat(known.judge("[etcd2]:2222", OTHER)).isEqualTo(new KnownHosts.Match.Known());
     }
 
     @Test
@@ -104,7 +104,7 @@ class KnownHostsTest {
         KnownHosts known =
                 known("etcd1 ssh-ed25519 not!base64", "|1|bad| ssh-ed25519 AAAA", "etcd1", "etcd1 " + KEY.text());
 
-        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Verdict.Known());
+        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Match.Known());
     }
 
     private KnownHosts known(String... lines) throws Exception {

@@ -62,7 +62,7 @@ record RestoreData(StagedData data, RecoveryRecord record, Path snapshot, long b
         Node node = data.node();
         return new RestoreRequest(
                 copy,
-                new RestoreRequest.Places(data.data(), data.log()),
+                new RestoreRequest.Directories(data.data(), data.log()),
                 new RestoreRequest.Member(
                         node.name(),
                         String.join(",", new JoiningMember(node).peerUrls()),

@@ -8,9 +8,9 @@ if [ -d /run/systemd/system ]; then
     echo "systemd . $(systemctl --version | awk 'NR == 1 { print $2 }')"
 fi
 if findmnt -no OPTIONS -T /tmp | grep -qw noexec; then echo 'mount /tmp noexec'; fi
-for wish; do
-    what=${wish#*=}
-    case $wish in
+for query; do
+    what=${query#*=}
+    case $query in
     room=*)
         present=$what
         while [ ! -d "$present" ]; do present=$(dirname "$present"); done
