@@ -43,10 +43,6 @@ public final class EndpointList {
         }
     }
 
-    /** Whether {@code text} contains users or passwords, which are ignored. */
-    public static boolean namesUser(String text) {
-        return text.indexOf('@') >= 0 && !shown(text).contains("@");
-    }
 
     private static List<String> words(String text) {
         return Arrays.stream(unquoted(text.strip()).split(",", -1))

@@ -91,13 +91,6 @@ public record Subject(List<Attribute> attributes) {
                 .reduce((first, last) -> last);
     }
 
-    /** This subject with {@code name} as its common name, replacing any existing one. */
-    public Subject withCommonName(String name) {
-        List<Attribute> changed = new ArrayList<>(attributes);
-        changed.removeIf(attribute -> attribute.type().equals("CN"));
-        changed.add(new Attribute("CN", name));
-        return new Subject(changed);
-    }
 
     /** This subject with {@code change} applied to every value. */
     public Subject replacing(UnaryOperator<String> change) {

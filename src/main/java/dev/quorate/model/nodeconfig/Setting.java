@@ -116,13 +116,6 @@ public final class Setting implements Comparable<Setting> {
         return TABLE.settings();
     }
 
-    /** The flags that {@code version} of etcd has. */
-    static List<String> flagsOf(EtcdVersion version) {
-        return all().stream()
-                .filter(setting -> setting.knownTo(version))
-                .map(Setting::flag)
-                .toList();
-    }
 
     static SettingTable table() {
         return TABLE;

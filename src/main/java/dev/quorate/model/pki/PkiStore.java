@@ -245,14 +245,10 @@ public final class PkiStore {
         transaction.putPublic(request.files().certificate(), content);
     }
 
-    /** The existing certificate if it satisfies {@code request} and does not expire soon, otherwise a new one. */
-    public IssuedCertificate ensure(CertificateAuthority authority, CertificateRequest request) {
-        return fitting(authority.certificate(), request).orElseGet(() -> issue(authority, request));
-    }
 
     /**
-     * The requests for which {@link #ensure} would issue a new certificate. If the authority's key is elsewhere, existing
-     * certificates need only serve the same purpose.
+     * The requests that need a new certificate: there is none, or it is revoked, does not satisfy the request or expires
+     * soon. If the authority's key is elsewhere, existing certificates need only serve the same purpose.
      */
     public List<CertificateRequest> missing(List<CertificateRequest> requests) {
         if (!hasAuthority()) {
@@ -279,13 +275,6 @@ public final class PkiStore {
         return byName;
     }
 
-    private Optional<IssuedCertificate> fitting(Certificate authority, CertificateRequest request) {
-        Instant now = folder.clock().instant();
-        Set<String> revoked = new StoreRevocations(this).serials();
-        return find(request.name())
-                .filter(present -> !revoked.contains(present.certificate().serialText()))
-                .filter(present -> Fitness.fits(present, request, authority, now));
-    }
 
     /** All issued and imported certificates, in the order in which their names first appeared. */
     public List<IssuedCertificate> certificates() {

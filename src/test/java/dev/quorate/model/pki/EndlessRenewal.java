@@ -1,5 +1,6 @@
 package dev.quorate.model.pki;
 
+import java.util.List;
 import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.CertificateAuthority;
 import dev.quorate.adapter.x509.CertificateProfile;
@@ -17,7 +18,8 @@ final class EndlessRenewal {
         PkiStore store = PkiStore.at(Path.of(arguments[0]), Clock.systemUTC());
         CertificateAuthority authority = store.ensureAuthority(AuthorityRequest.of(Subject.ofCommonName("etcd CA")));
         StoreRenewals renewals = new StoreRenewals(store);
-        store.ensure(authority, CertificateRequest.of("client", CertificateProfile.CLIENT, java.util.List.of()));
+        CertificateRequest client = CertificateRequest.of("client", CertificateProfile.CLIENT, List.of());
+        store.missing(List.of(client)).forEach(request -> store.issue(authority, request));
         while (true) {
             renewals.renew(authority, java.util.List.of(store.require("client")), true);
         }

@@ -73,6 +73,11 @@ class PkiStoreTest {
         assertThat(permissions(store.directory().resolve("ca.key"))).isEqualTo("rw-------");
     }
 
+    private static IssuedCertificate issueIfMissing(PkiStore store, CertificateAuthority authority, CertificateRequest request) {
+        store.missing(List.of(request)).forEach(missing -> store.issue(authority, missing));
+        return store.require(request.name());
+    }
+
     private static String permissions(Path path) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
@@ -81,10 +86,10 @@ class PkiStoreTest {
     void findsAgainWhatFits() {
         PkiStore store = store();
         CertificateAuthority authority = store.ensureAuthority(AuthorityRequest.of(Subject.ofCommonName("etcd CA")));
-        IssuedCertificate first = store.ensure(authority, server());
+        IssuedCertificate first = issueIfMissing(store, authority, server());
 
         IssuedCertificate second =
-                store().ensure(store().ensureAuthority(AuthorityRequest.of(Subject.ofCommonName("etcd CA"))), server());
+                issueIfMissing(store(), store().ensureAuthority(AuthorityRequest.of(Subject.ofCommonName("etcd CA"))), server());
 
         assertThat(second.certificate()).isEqualTo(first.certificate());
     }
@@ -93,11 +98,11 @@ class PkiStoreTest {
     void issuesAnewWhatLacksAName() {
         PkiStore store = store();
         CertificateAuthority authority = store.ensureAuthority(AuthorityRequest.of(Subject.ofCommonName("etcd CA")));
-        IssuedCertificate first = store.ensure(authority, server());
+        IssuedCertificate first = issueIfMissing(store, authority, server());
         CertificateRequest wider = CertificateRequest.of(
                 "etcd1-server", CertificateProfile.SERVER, List.of(AlternativeName.of("etcd1.example.com")));
 
-        IssuedCertificate second = store.ensure(authority, wider);
+        IssuedCertificate second = issueIfMissing(store, authority, wider);
 
         assertThat(second.certificate().serial())
                 .isNotEqualTo(first.certificate().serial());
@@ -110,7 +115,7 @@ class PkiStoreTest {
         CertificateAuthority authority = store.ensureAuthority(AuthorityRequest.of(Subject.ofCommonName("etcd CA")));
         store.issue(authority, server().withValidity(Duration.ofMinutes(6)));
 
-        IssuedCertificate second = store.ensure(authority, server());
+        IssuedCertificate second = issueIfMissing(store, authority, server());
 
         assertThat(second.certificate().validity().daysLeft(Clock.systemUTC().instant()))
                 .isEqualTo(364);

@@ -17,7 +17,4 @@ record DefragPolicy(DefragRule rule, Map<Endpoint, Long> quotas, FreeDisk disk, 
         quotas = Map.copyOf(quotas);
     }
 
-    DefragPolicy withRule(DefragRule other) {
-        return new DefragPolicy(other, quotas, disk, force, outage);
-    }
 }
