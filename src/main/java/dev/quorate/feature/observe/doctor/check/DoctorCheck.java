@@ -3,11 +3,5 @@ package dev.quorate.feature.observe.doctor.check;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Check;
 
-/** A check of {@code doctor}. It needs a constructor without parameters, and makes no requests. */
-interface DoctorCheck extends Check<ExaminedCluster> {
-
-    /** Whether its findings are a cause of others, so that they come first among those of their severity. */
-    default boolean explainsOthers() {
-        return false;
-    }
-}
+/** A check of {@code doctor}. It makes no requests, and is listed in {@link DoctorChecks}. */
+interface DoctorCheck extends Check<ExaminedCluster> {}

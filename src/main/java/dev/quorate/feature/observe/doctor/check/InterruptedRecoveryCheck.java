@@ -13,9 +13,4 @@ final class InterruptedRecoveryCheck implements DoctorCheck {
                     "run recover before any other repair: it shows how to continue");
         }
     }
-
-    @Override
-    public boolean explainsOthers() {
-        return true;
-    }
 }

@@ -24,11 +24,6 @@ final class QuorumMarginCheck implements DoctorCheck {
         }
     }
 
-    @Override
-    public boolean explainsOthers() {
-        return true;
-    }
-
     private static String absentVoters(ExaminedCluster cluster) {
         return cluster.state().members().stream()
                 .filter(member -> member.votes() && !member.healthy())
