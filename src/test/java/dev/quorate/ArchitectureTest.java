@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -110,13 +111,11 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource({
-        "org.jline, console.terminal",
         "org.springframework.shell, console",
         "io.etcd, adapter.etcd.grpc",
         "io.grpc, adapter.etcd.grpc",
         "io.netty, adapter.etcd.grpc",
         "io.vertx, adapter.etcd.grpc",
-        "com.google.protobuf, adapter.etcd.grpc",
         "net.schmizz, adapter.remote.ssh",
         "com.hierynomus, adapter.remote.ssh",
         "org.bouncycastle, adapter.x509",
@@ -129,6 +128,29 @@ class ArchitectureTest {
                 .dependOnClassesThat(resideInAnyPackage(library + ".."))
                 .because("one package translates " + library
                         + " into our terms, so that it can be replaced or mended there")
+                .check(PROGRAM);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "org.jline, console.terminal, kernel.output.DisplayWidth, utils.WCWidth",
+        "com.google.protobuf, adapter.etcd.grpc, kernel.output.ProtobufMessage, CodedOutputStream",
+    })
+    void libraryIsSealedButForOneUtility(String library, String home, String user, String utility) {
+        DescribedPredicate<JavaClass> isUser = DescribedPredicate.describe(
+                user, each -> each.getName().equals("dev.quorate." + user));
+
+        noClasses()
+                .that(not(inPackage(home).or(isUser)))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(library + ".."))
+                .because("one package translates " + library + " into our terms")
+                .check(PROGRAM);
+        noClasses()
+                .that(isUser)
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(library + "..").and(not(name(library + "." + utility))))
+                .because("output needs this utility, but neither a terminal nor a connection")
                 .check(PROGRAM);
     }
 

@@ -1,24 +1,12 @@
 package dev.quorate.kernel.output;
 
-/** How many columns text takes on a terminal; a simplification of Unicode's East Asian Width (UAX #11). */
+import org.jline.utils.WCWidth;
+
+/** How many columns text takes on a terminal, by the tables that the line editor uses. */
 public final class DisplayWidth {
 
-    /** First and last code point of each range that takes two columns. */
-    private static final int[] WIDE = {
-        0x1100, 0x115f, 0x231a, 0x231b, 0x2329, 0x232a, 0x23e9, 0x23ec, 0x23f0, 0x23f0, 0x23f3, 0x23f3, 0x25fd, 0x25fe,
-        0x2614, 0x2615, 0x2648, 0x2653, 0x267f, 0x267f, 0x2693, 0x2693, 0x26a1, 0x26a1, 0x26aa, 0x26ab, 0x26bd, 0x26be,
-        0x26c4, 0x26c5, 0x26ce, 0x26ce, 0x26d4, 0x26d4, 0x26ea, 0x26ea, 0x26f2, 0x26f3, 0x26f5, 0x26f5, 0x26fa, 0x26fa,
-        0x26fd, 0x26fd, 0x2705, 0x2705, 0x270a, 0x270b, 0x2728, 0x2728, 0x274c, 0x274c, 0x274e, 0x274e, 0x2753, 0x2755,
-        0x2757, 0x2757, 0x2795, 0x2797, 0x27b0, 0x27b0, 0x27bf, 0x27bf, 0x2b1b, 0x2b1c, 0x2b50, 0x2b50, 0x2b55, 0x2b55,
-        0x2e80, 0x303e, 0x3041, 0xa4cf, 0xa960, 0xa97c, 0xac00, 0xd7a3, 0xf900, 0xfaff, 0xfe10, 0xfe19, 0xfe30, 0xfe6f,
-        0xff01, 0xff60, 0xffe0, 0xffe6, 0x16fe0, 0x18aff, 0x1b000, 0x1b2ff, 0x1f004, 0x1f004, 0x1f0cf, 0x1f0cf, 0x1f18e,
-        0x1f18e, 0x1f191, 0x1f19a, 0x1f200, 0x1f320, 0x1f32d, 0x1f335, 0x1f337, 0x1f37c, 0x1f37e, 0x1f393, 0x1f3a0,
-        0x1f3ca, 0x1f3cf, 0x1f3d3, 0x1f3e0, 0x1f3f0, 0x1f3f4, 0x1f3f4, 0x1f3f8, 0x1f43e, 0x1f440, 0x1f440, 0x1f442,
-        0x1f4fc, 0x1f4ff, 0x1f53d, 0x1f54b, 0x1f54e, 0x1f550, 0x1f567, 0x1f57a, 0x1f57a, 0x1f595, 0x1f596, 0x1f5a4,
-        0x1f5a4, 0x1f5fb, 0x1f64f, 0x1f680, 0x1f6c5, 0x1f6cc, 0x1f6cc, 0x1f6d0, 0x1f6d2, 0x1f6d5, 0x1f6d7, 0x1f6dc,
-        0x1f6df, 0x1f6eb, 0x1f6ec, 0x1f6f4, 0x1f6fc, 0x1f7e0, 0x1f7eb, 0x1f90c, 0x1f93a, 0x1f93c, 0x1f945, 0x1f947,
-        0x1f9ff, 0x1fa70, 0x1faff, 0x20000, 0x2fffd, 0x30000, 0x3fffd
-    };
+    private static final int SOFT_HYPHEN = 0xad;
+    private static final int FIRST_COMBINING_MARK = 0x300;
 
     private DisplayWidth() {}
 
@@ -27,32 +15,11 @@ public final class DisplayWidth {
     }
 
     static int of(int codePoint) {
-        if (codePoint < 0x300) {
-            return codePoint == 0xad ? 0 : 1;
+        // Latin text does not load the tables. Control characters, for which they have no width, count as one column.
+        if (codePoint < FIRST_COMBINING_MARK) {
+            return codePoint == SOFT_HYPHEN ? 0 : 1;
         }
-        if (isCombining(codePoint)) {
-            return 0;
-        }
-        return isWide(codePoint) ? 2 : 1;
-    }
-
-    private static boolean isCombining(int codePoint) {
-        int type = Character.getType(codePoint);
-        return type == Character.NON_SPACING_MARK
-                || type == Character.ENCLOSING_MARK
-                || type == Character.FORMAT
-                || (codePoint >= 0x1160 && codePoint <= 0x11ff);
-    }
-
-    private static boolean isWide(int codePoint) {
-        for (int i = 0; i < WIDE.length; i += 2) {
-            if (codePoint < WIDE[i]) {
-                return false;
-            }
-            if (codePoint <= WIDE[i + 1]) {
-                return true;
-            }
-        }
-        return false;
+        // A flag is a pair of regional indicators, and takes two columns in all.
+        return WCWidth.isRegionalIndicator(codePoint) ? 1 : WCWidth.wcwidth(codePoint);
     }
 }

@@ -1,23 +1,28 @@
 package dev.quorate.kernel.output;
 
+import com.google.protobuf.CodedOutputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Writes a message in protobuf's wire format, field by field in the order of their numbers; zeros are left out (proto3). */
+/** Builds a protobuf message without a generated class, field by field in the order of their numbers; zeros are left out (proto3). */
 public final class ProtobufMessage {
 
-    private static final int VARINT = 0;
-    private static final int LENGTH_DELIMITED = 2;
+    /** Small, because every key of a range is a message of its own. */
+    private static final int BUFFER_BYTES = 64;
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private final CodedOutputStream encoder = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
+
+    @FunctionalInterface
+    private interface Write {
+        void run() throws IOException;
+    }
 
     /** A number of any integer type, signed or not. */
     public ProtobufMessage number(int field, long value) {
-        if (value != 0) {
-            varint(((long) field << 3) | VARINT);
-            varint(value);
-        }
-        return this;
+        return value == 0 ? this : write(() -> encoder.writeInt64(field, value));
     }
 
     public ProtobufMessage bool(int field, boolean value) {
@@ -25,7 +30,7 @@ public final class ProtobufMessage {
     }
 
     public ProtobufMessage bytes(int field, byte[] value) {
-        return value.length == 0 ? this : delimited(field, value);
+        return value.length == 0 ? this : element(field, value);
     }
 
     public ProtobufMessage text(int field, String value) {
@@ -34,31 +39,25 @@ public final class ProtobufMessage {
 
     /** An embedded message, written even if it is empty. */
     public ProtobufMessage message(int field, ProtobufMessage value) {
-        return delimited(field, value.toArray());
+        return element(field, value.toArray());
     }
 
     /** Bytes that are written even if there are none: an element of a list, or a message that is already encoded. */
     public ProtobufMessage element(int field, byte[] value) {
-        return delimited(field, value);
+        return write(() -> encoder.writeByteArray(field, value));
     }
 
     public byte[] toArray() {
+        write(encoder::flush);
         return bytes.toByteArray();
     }
 
-    private ProtobufMessage delimited(int field, byte[] value) {
-        varint(((long) field << 3) | LENGTH_DELIMITED);
-        varint(value.length);
-        bytes.writeBytes(value);
-        return this;
-    }
-
-    private void varint(long value) {
-        long rest = value;
-        while ((rest & ~0x7fL) != 0) {
-            bytes.write((int) ((rest & 0x7f) | 0x80));
-            rest >>>= 7;
+    private ProtobufMessage write(Write write) {
+        try {
+            write.run();
+            return this;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write to memory", e);
         }
-        bytes.write((int) rest);
     }
 }
