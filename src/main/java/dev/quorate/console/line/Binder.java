@@ -101,10 +101,12 @@ public final class Binder {
 
     private static ParsedLine bind(SourceText line, CommandSpec command, Scan scan) throws BindException {
         Map<Flag<?>, Object> flags = new LinkedHashMap<>();
+        Map<Flag<?>, List<String>> flagWords = new LinkedHashMap<>();
         SettingValues settings = SettingValues.NONE;
         for (Map.Entry<Flag<?>, List<Scan.Given>> entry :
                 givenByFlag(command.flags(), scan).entrySet()) {
             List<String> words = values(entry.getValue());
+            flagWords.put(entry.getKey(), words);
             if (entry.getKey() == GlobalOptions.AT && !command.answeredByMembers()) {
                 throw BindFaults.notForMembers(entry.getValue().getLast().word(), command);
             }
@@ -126,6 +128,7 @@ public final class Binder {
                 line,
                 command,
                 flags,
+                flagWords,
                 arguments,
                 settings,
                 scan.positionals(),
@@ -190,6 +193,7 @@ public final class Binder {
         return new ParsedLine(
                 line,
                 help,
+                Map.of(),
                 Map.of(),
                 Map.of(topic, words),
                 SettingValues.NONE,
@@ -303,7 +307,8 @@ public final class Binder {
         try {
             Scan scan = new Scan(catalog.root()).all(words);
             List<Flag<?>> own = scan.node().command().map(CommandSpec::flags).orElse(List.of());
-            SettingValues settings = SettingValues.NONE;
+            Map<Flag<?>, List<String>> flagWords = new LinkedHashMap<>();
+        SettingValues settings = SettingValues.NONE;
             for (Map.Entry<Flag<?>, List<Scan.Given>> entry :
                     givenByFlag(own, scan).entrySet()) {
                 settings = GlobalOptions.add(settings, entry.getKey(), values(entry.getValue()));

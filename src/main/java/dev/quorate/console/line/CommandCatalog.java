@@ -1,5 +1,9 @@
 package dev.quorate.console.line;
 
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import org.springframework.shell.core.InputReader;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
 import java.io.PrintWriter;
@@ -14,23 +18,19 @@ import org.springframework.shell.core.command.CommandContext;
 import org.springframework.shell.core.command.CommandRegistry;
 import org.springframework.shell.core.command.ParsedInput;
 
-/** All commands, by their words. Each is registered with Spring Shell and executed through its command model. */
+/** All commands. Spring Shell's registry holds them; the tree of their words is an index for binding, help and completion. */
 public final class CommandCatalog {
 
-    private final List<CommandSpec> commands;
     private final CommandRegistry registry = new CommandRegistry();
-    private final Map<String, QuorateCommand> executables = new HashMap<>();
     private final CommandNode root = CommandNode.root();
 
     private final ShownColumns shownColumns = new ShownColumns();
 
     public CommandCatalog(List<CommandSpec> commands) {
-        this.commands = List.copyOf(commands);
+        int position = 0;
         for (CommandSpec command : commands) {
             root.add(command.words(), command, false);
-            QuorateCommand executable = new QuorateCommand(command);
-            executables.put(command.words(), executable);
-            registry.registerCommand(executable);
+            registry.registerCommand(new QuorateCommand(command, position++));
         }
         for (CommandSpec command : commands) {
             for (String alias : command.aliases()) {
@@ -41,7 +41,11 @@ public final class CommandCatalog {
 
     /** All commands in the order they were declared, including hidden ones. */
     public List<CommandSpec> commands() {
-        return commands;
+        return registry.getCommands().stream()
+                .map(QuorateCommand.class::cast)
+                .sorted(Comparator.comparingInt(QuorateCommand::position))
+                .map(QuorateCommand::spec)
+                .toList();
     }
 
     public CommandNode root() {
@@ -50,13 +54,13 @@ public final class CommandCatalog {
 
     /** The command with exactly these words, or with this alias. */
     public Optional<CommandSpec> find(String words) {
-        return root.descendant(words).flatMap(CommandNode::command);
+        return registry.getCommandByName(words) instanceof QuorateCommand command ? Optional.of(command.spec()) : Optional.empty();
     }
 
     /** The commands that help lists, under their headings, both in the order they were declared. */
     public Map<String, List<CommandSpec>> listedByGroup() {
         Map<String, List<CommandSpec>> groups = new LinkedHashMap<>();
-        for (CommandSpec command : commands) {
+        for (CommandSpec command : commands()) {
             if (!command.hidden()) {
                 groups.computeIfAbsent(command.group(), heading -> new ArrayList<>())
                         .add(command);
@@ -69,14 +73,18 @@ public final class CommandCatalog {
         return shownColumns;
     }
 
-    public void execute(Invocation line) throws Exception {
-        QuorateCommand command = executables.get(line.command().words());
-        if (command == null) {
-            throw new IllegalArgumentException(line.command().words() + " is not in the catalog");
+    /** The context in which {@code line} runs: its options and arguments, all commands, its output and its input. */
+    public CommandContext context(ParsedLine line, OutputStream output, InputReader input) {
+        PrintWriter writer = new PrintWriter(output, false, StandardCharsets.UTF_8);
+        return new CommandContext(ParsedInputs.of(line), registry, writer, input);
+    }
+
+    /** Runs the command of {@code line}. Spring Shell's executor is not used, because it wraps what a command throws. */
+    public void execute(CommandContext context, Invocation line) throws Exception {
+        String words = line.command().words();
+        if (!(registry.getCommandByName(words) instanceof QuorateCommand command)) {
+            throw new IllegalArgumentException(words + " is not in the catalog");
         }
-        ParsedInput input =
-                ParsedInput.builder().commandName(line.command().words()).build();
-        PrintWriter notes = new PrintWriter(Writer.nullWriter());
-        command.execute(new CommandContext(input, registry, notes, new QuorateCommand.BoundInput(line)));
+        command.execute(context, line);
     }
 }

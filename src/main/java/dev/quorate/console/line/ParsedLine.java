@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param source what was typed
  * @param command what it runs
  * @param flags values of the flags on the line
+ * @param flagWords the words that each flag was given, before references to secrets are resolved
  * @param arguments values of all arguments of the command
  * @param settings the session settings that its global options change
  * @param positionals the words of all arguments
@@ -29,6 +30,7 @@ public record ParsedLine(
         SourceText source,
         CommandSpec command,
         Map<Flag<?>, Object> flags,
+        Map<Flag<?>, List<String>> flagWords,
         Map<Argument<?>, Object> arguments,
         SettingValues settings,
         List<Word> positionals,
@@ -39,6 +41,7 @@ public record ParsedLine(
 
     public ParsedLine {
         flags = Collections.unmodifiableMap(flags);
+        flagWords = Collections.unmodifiableMap(flagWords);
         arguments = Collections.unmodifiableMap(arguments);
         positionals = List.copyOf(positionals);
         wordsAfterDashes = List.copyOf(wordsAfterDashes);
@@ -92,7 +95,7 @@ public record ParsedLine(
     /** The same line with other values, of the same types. */
     public ParsedLine with(Map<Flag<?>, Object> otherFlags, Map<Argument<?>, Object> others, SettingValues changed) {
         return new ParsedLine(
-                source, command, otherFlags, others, changed, positionals, wordsAfterDashes, pipeline, remark);
+                source, command, otherFlags, flagWords, others, changed, positionals, wordsAfterDashes, pipeline, remark);
     }
 
     /** The same line with the filters of {@code others} instead of its own. */
@@ -101,6 +104,7 @@ public record ParsedLine(
                 source,
                 command,
                 flags,
+                flagWords,
                 arguments,
                 settings,
                 positionals,
@@ -114,6 +118,7 @@ public record ParsedLine(
                 source,
                 command,
                 flags,
+                flagWords,
                 arguments,
                 settings,
                 positionals,

@@ -2,32 +2,26 @@ package dev.quorate.console.line;
 
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
-import org.springframework.shell.core.InputReader;
 import org.springframework.shell.core.command.AbstractCommand;
 import org.springframework.shell.core.command.CommandContext;
+import org.springframework.shell.core.command.CommandOption;
 import org.springframework.shell.core.command.ExitStatus;
 
-/** Adapts a declared command to Spring Shell. It is executed with a bound line as its input. */
+/** A declared command in Spring Shell's registry. */
 final class QuorateCommand extends AbstractCommand {
 
-    /** Passes a bound line through Spring Shell. */
-    record BoundInput(Invocation line) implements InputReader {
-        @Override
-        public String readInput(String prompt) {
-            return line.readLine(prompt);
-        }
-
-        @Override
-        public char[] readPassword(String prompt) {
-            return line.readSecret(prompt);
-        }
-    }
+    /** A context holds only text and cannot be extended, so the typed values for the handler accompany it here. */
+    private static final ScopedValue<Invocation> INVOCATION = ScopedValue.newInstance();
 
     private final CommandSpec spec;
+    private final int position;
 
-    QuorateCommand(CommandSpec spec) {
-        super(spec.words(), spec.summary(), spec.group(), spec.details(), spec.hidden());
+    /** @param position its index among the declarations, whose order the registry does not keep */
+    QuorateCommand(CommandSpec spec, int position) {
+        // Never hidden: the registry does not find a hidden command, but ours are only left out of help and completion.
+        super(spec.words(), spec.summary(), spec.group(), spec.details(), false);
         this.spec = spec;
+        this.position = position;
         setAliases(spec.aliases());
     }
 
@@ -35,12 +29,23 @@ final class QuorateCommand extends AbstractCommand {
         return spec;
     }
 
+    int position() {
+        return position;
+    }
+
+    void execute(CommandContext context, Invocation line) throws Exception {
+        ScopedValue.where(INVOCATION, line).call(() -> execute(context));
+    }
+
+    /** The binder turns a request for help into the {@code help} command. What is left, {@code --help=false}, is none. */
+    @Override
+    protected boolean isHelp(CommandOption option) {
+        return false;
+    }
+
     @Override
     public ExitStatus doExecute(CommandContext context) throws Exception {
-        if (!(context.inputReader() instanceof BoundInput input)) {
-            throw new IllegalArgumentException(spec.words() + " runs bound lines only");
-        }
-        spec.handler().run(input.line());
+        spec.handler().run(INVOCATION.get());
         return ExitStatus.OK;
     }
 }

@@ -41,6 +41,7 @@ public final class StartOptions {
                 SPEC,
                 Map.of(),
                 Map.of(),
+                Map.of(),
                 SettingValues.NONE,
                 List.of(),
                 List.of(),

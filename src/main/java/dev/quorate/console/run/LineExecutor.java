@@ -168,7 +168,7 @@ public final class LineExecutor {
 
     private void execute(LineInvocation invocation, Session session) throws Exception {
         sessions.under(session, () -> {
-            binder.catalog().execute(invocation);
+            invocation.runIn(binder.catalog());
             return true;
         });
         List<String> columns = invocation.shownColumns();

@@ -1,5 +1,6 @@
 package dev.quorate.console.run;
 
+import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.Binder;
@@ -42,6 +43,7 @@ public final class LineInvocation implements Invocation, PositionalWords {
     private final ProtectionGuard guard;
     private final Session.Options options;
     private final Streams streams;
+    private final OperatorInput answers;
     private final ViewWriter views;
 
     /** @param guard checks lines that are part of {@code line} */
@@ -50,11 +52,17 @@ public final class LineInvocation implements Invocation, PositionalWords {
         this.guard = guard;
         this.options = guard.session().options();
         this.streams = streams;
+        this.answers = new OperatorInput(line, guard, streams);
         this.views = new ViewWriter(
                 streams.out(),
                 options.expand() ? streams.surface().expanding() : streams.surface(),
                 options.compat(),
                 options.hex());
+    }
+
+    /** Runs the line's command, which is one of {@code catalog}. */
+    void runIn(CommandCatalog catalog) throws Exception {
+        catalog.execute(catalog.context(line, streams.out(), answers), this);
     }
 
     /** The columns of the last table that was printed without filters; empty if there was none. */
@@ -210,28 +218,12 @@ public final class LineInvocation implements Invocation, PositionalWords {
 
     @Override
     public String readLine(String prompt) {
-        return guard.asking(line, () -> streams.questions().readLine(prompt));
+        return answers.readInput(prompt);
     }
 
     @Override
     public char[] readSecret(String prompt) {
-        try {
-            return guard.asking(line, () -> streams.questions().readSecret(prompt));
-        } catch (EndOfInputException e) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "standard input has ended, a secret was expected",
-                    "pipe it in" + flagsOfSecrets());
-        }
-    }
-
-    /** The flags that can supply a secret instead, as the end of a hint. */
-    private String flagsOfSecrets() {
-        return line.command().flags().stream()
-                .filter(flag ->
-                        flag.takesWord() && !flag.hidden() && flag.name().contains("pass"))
-                .map(flag -> ", or give it by --" + flag.name())
-                .collect(Collectors.joining());
+        return answers.readPassword(prompt);
     }
 
     @Override
