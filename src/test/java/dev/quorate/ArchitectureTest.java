@@ -137,8 +137,8 @@ class ArchitectureTest {
         "com.google.protobuf, adapter.etcd.grpc, kernel.output.ProtobufMessage, CodedOutputStream",
     })
     void libraryIsSealedButForOneUtility(String library, String home, String user, String utility) {
-        DescribedPredicate<JavaClass> isUser = DescribedPredicate.describe(
-                user, each -> each.getName().equals("dev.quorate." + user));
+        DescribedPredicate<JavaClass> isUser =
+                DescribedPredicate.describe(user, each -> each.getName().equals("dev.quorate." + user));
 
         noClasses()
                 .that(not(inPackage(home).or(isUser)))

@@ -90,7 +90,8 @@ final class Passwords {
         return switch (login.password()) {
             case Login.Given given -> Optional.of(given.password());
             case Login.InFile inFile -> Optional.of(firstLine(inFile.file()));
-            case Login.Asked() -> Optional.ofNullable(typed.get(account(session))).map(Typed::password);
+            case Login.Asked() ->
+                Optional.ofNullable(typed.get(account(session))).map(Typed::password);
         };
     }
 

@@ -91,7 +91,8 @@ public record SettingValues(Map<SettingName, String> words) {
     private static void check(SettingName name, String word, Spelling spelling) {
         if (word.isEmpty() && name.type().equals(ValueTypes.FILE)) {
             throw OperatorException.of(
-                    ExitCode.BAD_ARGUMENTS, "empty string is passed to " + spelling.spell(name) + ", which names a file");
+                    ExitCode.BAD_ARGUMENTS,
+                    "empty string is passed to " + spelling.spell(name) + ", which names a file");
         }
         try {
             name.type().parse(word);

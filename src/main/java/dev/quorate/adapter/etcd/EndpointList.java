@@ -43,7 +43,6 @@ public final class EndpointList {
         }
     }
 
-
     private static List<String> words(String text) {
         return Arrays.stream(unquoted(text.strip()).split(",", -1))
                 .map(one -> unquoted(one.strip()).strip())

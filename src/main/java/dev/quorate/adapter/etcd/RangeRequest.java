@@ -62,7 +62,6 @@ public record RangeRequest(
                 range, limit, newRevision, sortTarget, sortOrder, serializable, keysOnly, countOnly, bounds);
     }
 
-
     public RangeRequest withSerializable(boolean now) {
         return new RangeRequest(range, limit, revision, sortTarget, sortOrder, now, keysOnly, countOnly, bounds);
     }

@@ -91,7 +91,6 @@ public record Subject(List<Attribute> attributes) {
                 .reduce((first, last) -> last);
     }
 
-
     /** This subject with {@code change} applied to every value. */
     public Subject replacing(UnaryOperator<String> change) {
         return new Subject(attributes.stream()

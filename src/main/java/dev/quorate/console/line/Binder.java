@@ -307,8 +307,7 @@ public final class Binder {
         try {
             Scan scan = new Scan(catalog.root()).all(words);
             List<Flag<?>> own = scan.node().command().map(CommandSpec::flags).orElse(List.of());
-            Map<Flag<?>, List<String>> flagWords = new LinkedHashMap<>();
-        SettingValues settings = SettingValues.NONE;
+            SettingValues settings = SettingValues.NONE;
             for (Map.Entry<Flag<?>, List<Scan.Given>> entry :
                     givenByFlag(own, scan).entrySet()) {
                 settings = GlobalOptions.add(settings, entry.getKey(), values(entry.getValue()));

@@ -1,22 +1,19 @@
 package dev.quorate.console.line;
 
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
-import org.springframework.shell.core.InputReader;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
+import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.springframework.shell.core.InputReader;
 import org.springframework.shell.core.command.CommandContext;
 import org.springframework.shell.core.command.CommandRegistry;
-import org.springframework.shell.core.command.ParsedInput;
 
 /** All commands. Spring Shell's registry holds them; the tree of their words is an index for binding, help and completion. */
 public final class CommandCatalog {
@@ -54,7 +51,9 @@ public final class CommandCatalog {
 
     /** The command with exactly these words, or with this alias. */
     public Optional<CommandSpec> find(String words) {
-        return registry.getCommandByName(words) instanceof QuorateCommand command ? Optional.of(command.spec()) : Optional.empty();
+        return registry.getCommandByName(words) instanceof QuorateCommand command
+                ? Optional.of(command.spec())
+                : Optional.empty();
     }
 
     /** The commands that help lists, under their headings, both in the order they were declared. */

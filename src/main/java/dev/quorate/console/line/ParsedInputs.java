@@ -27,7 +27,8 @@ final class ParsedInputs {
             char letter = flag.shortName().orElse(NO_SHORT_NAME);
             String byDefault = flag.shownDefault().orElse(null);
             for (String word : line.flagWords().getOrDefault(flag, List.of())) {
-                options.add(new CommandOption(letter, flag.name(), flag.description(), false, byDefault, word, String.class));
+                options.add(new CommandOption(
+                        letter, flag.name(), flag.description(), false, byDefault, word, String.class));
             }
         }
         return options;

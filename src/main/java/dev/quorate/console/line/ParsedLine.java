@@ -95,7 +95,16 @@ public record ParsedLine(
     /** The same line with other values, of the same types. */
     public ParsedLine with(Map<Flag<?>, Object> otherFlags, Map<Argument<?>, Object> others, SettingValues changed) {
         return new ParsedLine(
-                source, command, otherFlags, flagWords, others, changed, positionals, wordsAfterDashes, pipeline, remark);
+                source,
+                command,
+                otherFlags,
+                flagWords,
+                others,
+                changed,
+                positionals,
+                wordsAfterDashes,
+                pipeline,
+                remark);
     }
 
     /** The same line with the filters of {@code others} instead of its own. */

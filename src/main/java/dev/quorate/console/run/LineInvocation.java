@@ -1,16 +1,15 @@
 package dev.quorate.console.run;
 
-import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.Binder;
+import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.ParsedLine;
 import dev.quorate.console.line.PositionalWords;
 import dev.quorate.console.line.Word;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
-import dev.quorate.kernel.command.EndOfInputException;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.TerminalMode;
@@ -32,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** A bound line with its streams and its session. */
 public final class LineInvocation implements Invocation, PositionalWords {

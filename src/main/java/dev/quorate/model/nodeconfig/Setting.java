@@ -116,7 +116,6 @@ public final class Setting implements Comparable<Setting> {
         return TABLE.settings();
     }
 
-
     static SettingTable table() {
         return TABLE;
     }

@@ -245,7 +245,6 @@ public final class PkiStore {
         transaction.putPublic(request.files().certificate(), content);
     }
 
-
     /**
      * The requests that need a new certificate: there is none, or it is revoked, does not satisfy the request or expires
      * soon. If the authority's key is elsewhere, existing certificates need only serve the same purpose.
@@ -274,7 +273,6 @@ public final class PkiStore {
         certificates().forEach(each -> byName.put(each.name(), each));
         return byName;
     }
-
 
     /** All issued and imported certificates, in the order in which their names first appeared. */
     public List<IssuedCertificate> certificates() {

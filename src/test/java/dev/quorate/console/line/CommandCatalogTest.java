@@ -43,7 +43,9 @@ class CommandCatalogTest {
 
     @Test
     void listsCommandsInTheOrderOfTheirDeclaration() {
-        assertThat(catalog.commands()).extracting(CommandSpec::words).containsExactly("version", "member add", "old", "fail");
+        assertThat(catalog.commands())
+                .extracting(CommandSpec::words)
+                .containsExactly("version", "member add", "old", "fail");
     }
 
     @Test
@@ -61,7 +63,9 @@ class CommandCatalogTest {
         assertThat(context.parsedInput().options())
                 .extracting(CommandOption::longName, CommandOption::value)
                 .containsExactly(tuple("learner", "true"), tuple("url", "a"), tuple("url", "b"));
-        assertThat(context.parsedInput().arguments()).extracting(CommandArgument::value).containsExactly("etcd4");
+        assertThat(context.parsedInput().arguments())
+                .extracting(CommandArgument::value)
+                .containsExactly("etcd4");
         assertThat(context.commandRegistry().getCommands())
                 .extracting(Command::getName)
                 .containsExactlyInAnyOrder("version", "member add", "old", "fail");

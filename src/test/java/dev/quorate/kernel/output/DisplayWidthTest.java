@@ -17,7 +17,9 @@ class DisplayWidthTest {
 
     @Test
     void noCharacterHasANegativeWidth() {
-        assertThat(IntStream.rangeClosed(0, Character.MAX_CODE_POINT).map(DisplayWidth::of).distinct())
+        assertThat(IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
+                        .map(DisplayWidth::of)
+                        .distinct())
                 .containsExactlyInAnyOrder(0, 1, 2);
     }
 }

@@ -29,7 +29,10 @@ class EtcdHelpIT {
         assumeTrue(EtcdBinaries.has(version), "no etcd " + version);
         EtcdVersion etcd = EtcdVersion.parse(version).orElseThrow();
         String help = answer(version, "--help");
-        Set<String> listed = new TreeSet<>(Setting.all().stream().filter(setting -> setting.knownTo(etcd)).map(Setting::flag).toList());
+        Set<String> listed = new TreeSet<>(Setting.all().stream()
+                .filter(setting -> setting.knownTo(etcd))
+                .map(Setting::flag)
+                .toList());
         Set<String> helped = all(FLAG, help);
 
         List<String> differences = new ArrayList<>();

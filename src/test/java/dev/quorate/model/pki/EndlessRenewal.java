@@ -1,6 +1,5 @@
 package dev.quorate.model.pki;
 
-import java.util.List;
 import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.CertificateAuthority;
 import dev.quorate.adapter.x509.CertificateProfile;
@@ -8,6 +7,7 @@ import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.Subject;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 
 /** A process that renews a certificate with a new key again and again, until it is killed. */
 final class EndlessRenewal {

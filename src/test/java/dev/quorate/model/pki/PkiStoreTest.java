@@ -73,7 +73,8 @@ class PkiStoreTest {
         assertThat(permissions(store.directory().resolve("ca.key"))).isEqualTo("rw-------");
     }
 
-    private static IssuedCertificate issueIfMissing(PkiStore store, CertificateAuthority authority, CertificateRequest request) {
+    private static IssuedCertificate issueIfMissing(
+            PkiStore store, CertificateAuthority authority, CertificateRequest request) {
         store.missing(List.of(request)).forEach(missing -> store.issue(authority, missing));
         return store.require(request.name());
     }
@@ -88,8 +89,8 @@ class PkiStoreTest {
         CertificateAuthority authority = store.ensureAuthority(AuthorityRequest.of(Subject.ofCommonName("etcd CA")));
         IssuedCertificate first = issueIfMissing(store, authority, server());
 
-        IssuedCertificate second =
-                issueIfMissing(store(), store().ensureAuthority(AuthorityRequest.of(Subject.ofCommonName("etcd CA"))), server());
+        IssuedCertificate second = issueIfMissing(
+                store(), store().ensureAuthority(AuthorityRequest.of(Subject.ofCommonName("etcd CA"))), server());
 
         assertThat(second.certificate()).isEqualTo(first.certificate());
     }

@@ -34,7 +34,11 @@ record AccessDecision(
                         ground.interval().filter(part -> part.covers(wanted)).isPresent())
                 .findFirst();
         return new AccessDecision(
-                query, wanted.coveredBy(granted), roles, sufficient.map(List::of).orElse(grounds), idle);
+                query,
+                wanted.coveredBy(granted),
+                roles,
+                sufficient.map(List::of).orElse(grounds),
+                idle);
     }
 
     private static List<GrantingPermission> grounds(

@@ -16,5 +16,4 @@ record DefragPolicy(DefragRule rule, Map<Endpoint, Long> quotas, FreeDisk disk, 
     DefragPolicy {
         quotas = Map.copyOf(quotas);
     }
-
 }

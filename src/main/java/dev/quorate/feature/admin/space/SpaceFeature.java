@@ -21,7 +21,8 @@ public record SpaceFeature(SharedServices shared, SnapshotTaker snapshots) imple
         PolicyFlags policies = new PolicyFlags(shared.sessions(), shared.home(), shared::clusterHosts, survey);
         RollingDefrag defrag =
                 new RollingDefrag(new EndpointSurvey(shared.sessions(), shared.connections()), shared.connections());
-        SnapshotDestination destination = new SnapshotDestination(shared.sessions(), shared.home(), shared.clock(), snapshots);
+        SnapshotDestination destination =
+                new SnapshotDestination(shared.sessions(), shared.home(), shared.clock(), snapshots);
         return List.of(
                 new TreeCommands(shared.connections()),
                 new DefragCommands(defrag, survey, policies, shared::apiOperations),

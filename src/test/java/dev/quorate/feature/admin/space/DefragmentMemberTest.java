@@ -92,7 +92,8 @@ class DefragmentMemberTest {
     void leavesAMemberAloneThatIsNotWorthIt() throws Exception {
         FakeCluster cluster =
                 three().answering(A, 1, 1, 9).answering(B, 2, 1, 9).answering(C, 3, 1, 9);
-        DefragPolicy strict = new DefragPolicy(DefragRule.parse("fragmented > 40%"), Map.of(), FreeDisk.UNKNOWN, false, false);
+        DefragPolicy strict =
+                new DefragPolicy(DefragRule.parse("fragmented > 40%"), Map.of(), FreeDisk.UNKNOWN, false, false);
 
         assertThat(step("b", cluster, strict).inspect()).isEqualTo(StepState.done("20 kB, 4.1 kB (20%) of it free"));
     }

@@ -13,12 +13,10 @@ class DoctorChecksTest {
     @Test
     void listsEveryCheckOnce() {
         List<String> declared = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackagesOf(DoctorCheck.class)
-                .stream()
-                .filter(type -> type.isAssignableTo(DoctorCheck.class) && !type.isInterface())
-                .map(JavaClass::getName)
-                .toList();
+                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackagesOf(DoctorCheck.class).stream()
+                        .filter(type -> type.isAssignableTo(DoctorCheck.class) && !type.isInterface())
+                        .map(JavaClass::getName)
+                        .toList();
 
         assertThat(DoctorChecks.LISTED)
                 .extracting(check -> check.getClass().getName())
