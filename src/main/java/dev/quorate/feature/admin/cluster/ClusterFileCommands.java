@@ -46,7 +46,7 @@ public final class ClusterFileCommands implements CommandGroup {
     @Override
     public List<CommandSpec> commands() {
         return List.of(
-                declare("cluster init", "Creates a cluster file that lists every setting")
+                declare("cluster init", "Creates a cluster file with the usual settings and their defaults")
                         .details(ClusterHelp.INIT)
                         .arguments(ClusterFlags.NEW_NAME)
                         .flags(

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes a cluster as a file for people to edit: every setting is listed, often with a remark, and those at their defaults are
+ * Writes a cluster as a file for people to edit: the usual settings are listed, often with a remark, and defaults are
  * commented out.
  */
 public final class SpecWriter {

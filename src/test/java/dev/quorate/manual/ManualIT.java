@@ -6,27 +6,22 @@ import dev.quorate.Program;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the README shows works: its blocks marked {@code quorate} are scripts. */
-class ReadmeIT {
-
-    private static final Pattern SCRIPT =
-            Pattern.compile("^```quorate\\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
+/** What the manual shows works: its blocks marked {@code quorate} are scripts. */
+class ManualIT {
 
     @TempDir
     private Path home;
 
-    static Stream<String> scripts() throws IOException {
-        return SCRIPT.matcher(Files.readString(Path.of("README.md"))).results().map(block -> block.group(1));
+    static Stream<String> scripts() {
+        return ManualPage.all().stream().flatMap(page -> page.blocks("quorate"));
     }
 
     @ParameterizedTest
