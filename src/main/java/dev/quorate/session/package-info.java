@@ -23,9 +23,8 @@
  *
  * <p><b>Protection.</b> A context can be marked as protected. The mark is a file next to the context, so it remains when the
  * context is saved again, and applies to every console at once. {@link dev.quorate.session.Protection} reports whether a
- * session is protected, and the shell's line executor enforces it. Unlocking is kept in memory only and ends with the process.
- *
- * <p>The package may use {@code etcd}, {@code command}, {@code output} and {@code failure}.
+ * session is protected, and the console's line executor enforces it. Unlocking is kept in memory only and ends with the
+ * process.
  */
 @NullMarked
 package dev.quorate.session;

@@ -63,7 +63,8 @@ class GeneratedPagesTest {
                 .filteredOn(row -> row.byDefault().matches("`[^`]+`"))
                 .isNotEmpty()
                 .allSatisfy(row -> {
-                    String set = SettingsTables.yaml(row.setting(), row.byDefault().replace("`", ""));
+                    String set =
+                            SettingsTables.yaml(row.setting(), row.byDefault().replace("`", ""));
                     assertThat(read(least + set.substring(1, set.length() - 1))).isEqualTo(read(least));
                 });
     }

@@ -94,7 +94,8 @@ class ManualTest {
         ManualPage page = ManualPage.of(Path.of("docs/architecture.md"));
         try (Stream<Path> sources = Files.walk(Path.of("src"));
                 Stream<Path> root = Files.list(Path.of("src/main/java/dev/quorate"))) {
-            List<String> files = sources.map(file -> file.getFileName().toString()).toList();
+            List<String> files =
+                    sources.map(file -> file.getFileName().toString()).toList();
 
             assertThat(page.spans())
                     .containsAll(root.filter(Files::isDirectory)

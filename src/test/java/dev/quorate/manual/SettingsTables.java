@@ -31,7 +31,9 @@ final class SettingsTables {
     private final String probe;
 
     SettingsTables() throws IOException {
-        probe = optionalKeys().stream().map(key -> key + ": null, ").collect(Collectors.joining("", "{", UNKNOWN + ": 1}"));
+        probe = optionalKeys().stream()
+                .map(key -> key + ": null, ")
+                .collect(Collectors.joining("", "{", UNKNOWN + ": 1}"));
         explore("");
     }
 
@@ -47,7 +49,9 @@ final class SettingsTables {
         String text = value;
         for (String key : List.of(path.split("\\.")).reversed()) {
             if (!key.isEmpty()) {
-                text = key.endsWith("[]") ? "{%s: [%s]}".formatted(key.replace("[]", ""), text) : "{%s: %s}".formatted(key, text);
+                text = key.endsWith("[]")
+                        ? "{%s: [%s]}".formatted(key.replace("[]", ""), text)
+                        : "{%s: %s}".formatted(key, text);
             }
         }
         return text;
@@ -86,7 +90,8 @@ final class SettingsTables {
         List<String> keys = ClusterDocument.parse(Path.of("x.yaml"), yaml(section, probe)).faults().stream()
                 .map(Object::toString)
                 .filter(fault -> fault.contains(refused))
-                .flatMap(fault -> Stream.of(fault.substring(fault.indexOf(LISTED) + LISTED.length()).split(", ")))
+                .flatMap(fault -> Stream.of(
+                        fault.substring(fault.indexOf(LISTED) + LISTED.length()).split(", ")))
                 .toList();
         if (!keys.isEmpty()) {
             keysBySection.put(section, keys);
@@ -102,7 +107,8 @@ final class SettingsTables {
         Set<String> keys = new TreeSet<>();
         try (Stream<Path> sources = Files.list(Path.of("src/main/java/dev/quorate/model/spec/file"))) {
             for (Path source : sources.filter(Files::isRegularFile).toList()) {
-                ManualPage.found("\\.has\\(\"([a-z-]+)\"\\)", Files.readString(source)).forEach(keys::add);
+                ManualPage.found("\\.has\\(\"([a-z-]+)\"\\)", Files.readString(source))
+                        .forEach(keys::add);
             }
         }
         return keys;

@@ -3,7 +3,7 @@
  * otherwise, a call ends within the dial and command timeouts, with an answer or an
  * {@link dev.quorate.base.failure.OperatorException} that states the cause and the next step.
  *
- * <p>The implementation is in {@code etcd.grpc}, the only package that may use io.etcd and io.grpc.
+ * <p>The implementation is in {@code adapter.etcd.grpc}, the only package that may use io.etcd and io.grpc.
  */
 @NullMarked
 package dev.quorate.adapter.etcd;

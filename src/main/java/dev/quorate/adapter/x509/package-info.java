@@ -1,6 +1,5 @@
 /**
- * X.509 certificates, certificate authorities, keys and requests, in PEM and DER. Does not depend on the certificate store,
- * features, clusters or commands.
+ * X.509 certificates, certificate authorities, keys and requests, in PEM and DER.
  *
  * <p>The only package that uses Bouncy Castle, and only a small part of it: the JDK generates keys and signs, Bouncy Castle
  * builds the structures (certificate, request, revocation list). Its provider is never registered. Creating one takes longer

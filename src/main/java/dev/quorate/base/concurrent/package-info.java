@@ -1,7 +1,7 @@
 /**
  * Parallel work: {@link dev.quorate.base.concurrent.ParallelWork} does the same for many items and waits for all of them,
  * {@link dev.quorate.base.concurrent.BoundedCalls} runs several calls while the caller continues, and
- * {@link dev.quorate.base.concurrent.Daemons} starts threads that do not keep the program alive. This package depends on no other.
+ * {@link dev.quorate.base.concurrent.Daemons} starts threads that do not keep the program alive.
  *
  * <p>Work that waits for sockets runs on platform threads, not on virtual ones. Once a virtual thread has waited for a socket,
  * the JVM keeps a thread in native code to poll for it, and waits 300 ms for that thread when the program exits (HotSpot's

@@ -1,6 +1,6 @@
 /**
  * Access to the machine this process runs on, where several packages need it: the operator's home directory, and files that an
- * operator names. This package depends only on {@code concurrent}.
+ * operator names.
  */
 @NullMarked
 package dev.quorate.base.environment;

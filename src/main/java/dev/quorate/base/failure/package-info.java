@@ -1,9 +1,9 @@
 /**
  * Failures as an operator needs to read them: what happened, what to do next, and the exit status of the program.
  *
- * <p>Adapters (etcd, SSH, files) translate the exceptions of their library into a {@link dev.quorate.base.failure.Failure}. The code
- * above them throws {@link dev.quorate.base.failure.OperatorException} and lets it pass to one reporter in the shell, which prints
- * it. This package depends on no other.
+ * <p>Adapters (etcd, SSH, files) translate the exceptions of their library into a {@link dev.quorate.base.failure.Failure}.
+ * The code above them throws {@link dev.quorate.base.failure.OperatorException} and lets it pass to one reporter in the
+ * console, which prints it.
  */
 @NullMarked
 package dev.quorate.base.failure;

@@ -2,7 +2,7 @@
  * Waiting, and durations as text. {@code Thread.sleep} is used only here. The time of day comes from {@link java.time.Clock}.
  *
  * <p>Every wait is bounded and ends when its thread is interrupted. {@code FairStopwatch} leaves out the time in which this
- * process could not run. This package depends on no other.
+ * process could not run.
  */
 @NullMarked
 package dev.quorate.base.time;

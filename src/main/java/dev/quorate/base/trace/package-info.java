@@ -1,4 +1,4 @@
-/** Collects what a line does while {@code explain} tries it. Uses nothing else, so that every layer can report to it. */
+/** Collects what a line does while {@code explain} tries it. Every layer can report to it. */
 @NullMarked
 package dev.quorate.base.trace;
 

@@ -1,8 +1,7 @@
 /**
  * {@code every}: runs a line repeatedly and marks what has changed.
  *
- * <p>A line runs as in a script, and its output is collected, so that the screen can be replaced at once. The package may use
- * {@code shell.line}, {@code shell.run}, {@code command}, {@code output}, {@code time} and {@code failure}.
+ * <p>A line runs as in a script, and its output is collected, so that the screen can be replaced at once.
  */
 @NullMarked
 package dev.quorate.console.repeat;

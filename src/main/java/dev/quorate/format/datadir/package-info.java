@@ -6,9 +6,8 @@
  * nothing etcd ships does this. The first that {@link dev.quorate.format.datadir.DataDirectory#BEST_FIRST} puts is the one to
  * recover from.
  *
- * <p>The log is read as etcd's {@code server/storage/wal} does: length, padding and CRC-32C of each record, an incomplete last
- * record ignored. The database is read by {@code snapshot.bolt} and {@code snapshot.store}. The package may also use
- * {@code remote}, {@code etcd} and {@code failure}.
+ * <p>The log is read as etcd's {@code server/storage/wal} does: length, padding and CRC-32C of each record, an incomplete
+ * last record ignored. The database is read by {@code format.bolt} and {@code format.store}.
  */
 @NullMarked
 package dev.quorate.format.datadir;

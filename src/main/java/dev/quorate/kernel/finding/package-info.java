@@ -21,8 +21,7 @@
  * }
  *
  * <p>The data for checks is gathered first, in parallel and with deadlines, and records what could not be determined.
- * So a check makes no requests, and a test needs only a value. This package depends only on {@code output} and
- * {@code failure}.
+ * So a check makes no requests, and a test needs only a value.
  */
 @NullMarked
 package dev.quorate.kernel.finding;

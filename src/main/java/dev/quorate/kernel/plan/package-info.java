@@ -8,8 +8,6 @@
  * because its plan is built on read-only hosts. Third, nothing is rolled back automatically. A plan stops at the first
  * stage that fails, and reports where it stopped and how to continue, because a half-removed cluster is worse than a
  * half-built one.
- *
- * <p>This package depends only on {@code failure} and {@code concurrent}.
  */
 @NullMarked
 package dev.quorate.kernel.plan;

@@ -6,9 +6,9 @@
  * <p>{@link dev.quorate.model.nodeconfig.ConfigurationReader} reads existing configurations, in any form or from the systemd unit
  * that starts etcd; {@link dev.quorate.model.nodeconfig.ConfigurationChecks} reports what is wrong with them.
  *
- * <p>A host must have only one form: with {@code --config-file} etcd silently ignores flags and environment variables. Options
- * that the version of etcd does not have are refused here, by name, because etcd would refuse to start. From {@code etcd} and
- * {@code remote} this package uses only values.
+ * <p>A host must have only one form: with {@code --config-file} etcd silently ignores flags and environment variables.
+ * Options that the version of etcd does not have are refused here, by name, because etcd would refuse to start. From
+ * {@code adapter} this package uses only values.
  */
 @NullMarked
 package dev.quorate.model.nodeconfig;

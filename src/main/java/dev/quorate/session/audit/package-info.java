@@ -4,8 +4,6 @@
  *
  * <p>The entries form a hash chain. It has no key, since the key would be stored next to the log: it shows damage and
  * edits, but the owner of the file can compute a new chain. A hash that was noted elsewhere shows that too.
- *
- * <p>The package may use {@code output} to write JSON, and {@code plan} and {@code remote} for what it records.
  */
 @NullMarked
 package dev.quorate.session.audit;

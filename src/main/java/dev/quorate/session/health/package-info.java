@@ -4,9 +4,6 @@
  * <p>The check must work when the cluster is broken. It needs neither a quorum nor a working first endpoint, queries
  * all members at once and reports what it knows when its time is up. The status command, the guards and the prompt use
  * it.
- *
- * <p>The package may use {@code session}, {@code etcd} and {@code failure}, but neither {@code command} nor
- * {@code output}.
  */
 @NullMarked
 package dev.quorate.session.health;

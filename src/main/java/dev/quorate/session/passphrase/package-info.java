@@ -2,8 +2,8 @@
  * Passphrases for the keys of certificate authorities: from flags, from keys unlocked for a limited time, or typed by the
  * operator. Also the flags for sudo passwords.
  *
- * <p>A shared package on top of {@code command} and {@code x509}: everything that issues certificates needs it. Passphrases
- * never appear in logs, the history or error messages.
+ * <p>It is shared because everything that issues certificates needs it. Passphrases never appear in logs, the history or
+ * error messages.
  */
 @NullMarked
 package dev.quorate.session.passphrase;

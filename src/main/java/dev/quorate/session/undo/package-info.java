@@ -7,9 +7,6 @@
  * <p>{@link dev.quorate.session.undo.UndoJournal} records the revisions of the operator's own writes. The previous values are in
  * etcd's history, at the revision before the write, until that is compacted. So no values are stored on this machine, and a
  * write needs no additional request.
- *
- * <p>May use {@code etcd}, {@code session}, {@code command}, {@code guard}, {@code output}, {@code files} and
- * {@code failure}.
  */
 @NullMarked
 package dev.quorate.session.undo;

@@ -8,8 +8,7 @@
  * operator accepts it.
  *
  * <p>This package parses {@code ~/.ssh/config} and {@code known_hosts} itself: sshj 0.40 cannot read the former, and does not
- * report which line of the latter contradicts a changed key. It may use {@code remote}, {@code concurrent},
- * {@code environment}, {@code files}, {@code time} and {@code failure}.
+ * report which line of the latter contradicts a changed key.
  */
 @NullMarked
 package dev.quorate.adapter.remote.ssh;

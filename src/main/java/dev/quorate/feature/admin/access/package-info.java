@@ -6,8 +6,6 @@
  * disabled, and operators who enable it without knowing that password are locked out (etcd issues 8458, 9420, 11971).
  * Passwords are asked for, or read from standard input. Passwords given in the command are kept out of the history and the
  * audit log.
- *
- * <p>The package may use {@code guard}, {@code session}, {@code etcd}, {@code command}, {@code output} and {@code failure}.
  */
 @NullMarked
 package dev.quorate.feature.admin.access;

@@ -1,9 +1,7 @@
 /**
- * Commands for whole clusters. {@code status} shows the state of one on a single screen: a row for each member, and a
- * summary of the quorum that says what to do next. It also works without a quorum and with members that are down. The
- * cluster file describes what a cluster should be; it is written, listed, shown and checked here. {@code cluster plan}
- * and {@code drift} compare it with the hosts, {@code up} applies it to them, and {@code down} removes the cluster from
- * them.
+ * Commands for whole clusters. The cluster file describes what a cluster should be; it is written, listed, shown and checked
+ * here. {@code cluster plan} and {@code drift} compare it with the hosts, {@code up} applies it to them, and {@code down}
+ * removes the cluster from them.
  *
  * <p>{@code up} is one plan of stages that inspect before they change anything. So running it again continues an
  * interrupted run, and also repairs drift. What cannot be read from the hosts is kept next to the cluster file: the
@@ -20,10 +18,6 @@
  *
  * <p>Whether a running member must be restarted is determined on its host, by comparing the process with the files it
  * was started with. A record could miss changes made by another console or by hand.
- *
- * <p>This package may use {@code operation}, {@code provision}, {@code spec}, {@code nodeconfig}, {@code plan},
- * {@code guard}, {@code finding}, {@code pki}, {@code passphrase}, {@code remote}, {@code health}, {@code session},
- * {@code etcd}, {@code environment}, {@code feature}, {@code command}, {@code output} and {@code failure}.
  */
 @NullMarked
 package dev.quorate.feature.admin.cluster;

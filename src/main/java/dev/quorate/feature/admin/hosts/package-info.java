@@ -4,8 +4,7 @@
  *
  * <p>An unreachable host does not hide the others: each host has its own result, and the failed ones are named at the end,
  * with a nonzero exit status. The effect of a typed command is unknown, so it needs confirmation unless it is one of the few
- * that certainly only read. May use {@code remote}, {@code concurrent}, {@code spec} and {@code provision} for the hosts of a
- * cluster file, {@code guard}, {@code operation}, {@code session}, {@code output} and {@code command}.
+ * that certainly only read.
  */
 @NullMarked
 package dev.quorate.feature.admin.hosts;

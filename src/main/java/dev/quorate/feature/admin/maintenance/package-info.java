@@ -5,8 +5,6 @@
  * <p>All endpoints are queried at the same time, while etcdctl queries one after another. The results are printed in the
  * order of the endpoints. An endpoint that does not respond affects only its own row and the exit status.
  * {@code endpoint health} keeps this order too, although etcdctl prints the first response first.
- *
- * <p>The package may use {@code session}, {@code etcd}, {@code command}, {@code output}, {@code time} and {@code failure}.
  */
 @NullMarked
 package dev.quorate.feature.admin.maintenance;

@@ -1,9 +1,6 @@
 /**
  * The members of a cluster: {@code member …} and {@code move-leader}, with etcdctl's output. Members can be given by name or
  * by ID. At a terminal, the votes before and after a change are shown, and changes that can cost a member must be confirmed.
- *
- * <p>The package may use {@code health}, {@code guard}, {@code session}, {@code etcd}, {@code command}, {@code output} and
- * {@code failure}.
  */
 @NullMarked
 package dev.quorate.feature.admin.member;

@@ -6,9 +6,6 @@
  * cluster that responds. They share the step {@link dev.quorate.feature.admin.space.DefragmentMember}. It transfers leadership first,
  * waits until the member has caught up before the next one begins, and refuses to run on releases of etcd that can corrupt
  * data by it.
- *
- * <p>The package may use {@code operation}, {@code provision}, {@code plan}, {@code guard}, {@code health}, {@code session},
- * {@code etcd}, {@code command}, {@code output} and {@code failure}.
  */
 @NullMarked
 package dev.quorate.feature.admin.space;

@@ -5,8 +5,6 @@
  * <p>A client that wants a lock writes the key {@code NAME/LEASE}, attached to a lease that it keeps alive. The oldest key
  * holds the lock. The other clients each watch the key created just before their own. A lock ends with its key or its lease,
  * so a client that dies holds it no longer than the time to live.
- *
- * <p>The package may use {@code session}, {@code etcd}, {@code command}, {@code output} and {@code failure}.
  */
 @NullMarked
 package dev.quorate.feature.data.lock;

@@ -5,8 +5,6 @@
  * Writes can be repeated without changing the result, so a write whose response was lost is simply sent again, and the
  * failure of a member on either side only causes a delay. etcdctl writes one key after another, and exits at the first
  * error.
- *
- * <p>The package may use {@code session}, {@code etcd}, {@code command}, {@code output}, {@code time} and {@code failure}.
  */
 @NullMarked
 package dev.quorate.feature.data.mirror;

@@ -1,7 +1,5 @@
 /**
  * Watching keys: {@code watch} and {@code watch -i}, with the flags, the output and the exit statuses of etcdctl 3.5.
- *
- * <p>May use the building blocks, but no other feature.
  */
 @NullMarked
 package dev.quorate.feature.data.watch;

@@ -1,4 +1,4 @@
-/** The commands that read the audit log: {@code audit show}, {@code audit verify} and {@code recover timeline}. */
+/** The commands that read the audit log: {@code audit show} and {@code audit verify}. */
 @NullMarked
 package dev.quorate.feature.observe.audit;
 

@@ -4,8 +4,6 @@
  *
  * <p>The checks delete the keys they wrote, also when they are interrupted. They delete them in small steps, not a million
  * keys at once. The checks never run on a protected context.
- *
- * <p>The package may use {@code session}, {@code etcd}, {@code command}, {@code output}, {@code time} and {@code failure}.
  */
 @NullMarked
 package dev.quorate.feature.observe.check;

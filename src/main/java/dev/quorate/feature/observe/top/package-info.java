@@ -5,8 +5,7 @@
  * neither the others nor the screen. Whatever it has received by then is a {@link dev.quorate.feature.observe.top.ClusterReading}, the only
  * input of the live view and of the batch output. Rates are differences between two readings of a member's metrics.
  *
- * <p>To add a column, add a constant to {@link dev.quorate.feature.observe.top.TopColumn}. The package may use {@code session}, {@code etcd},
- * {@code health}, {@code operation}, {@code command}, {@code output}, {@code concurrent}, {@code time} and {@code failure}.
+ * <p>To add a column, add a constant to {@link dev.quorate.feature.observe.top.TopColumn}.
  */
 @NullMarked
 package dev.quorate.feature.observe.top;

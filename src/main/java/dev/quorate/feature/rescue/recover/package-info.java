@@ -6,9 +6,6 @@
  * the members that do not serve: their data directory, why they ended, their configuration and their certificates.
  * {@link dev.quorate.feature.rescue.recover.Assessor} judges the {@link dev.quorate.feature.rescue.recover.ClusterEvidence}, which is plain data, so its tests
  * need no cluster. Either source is enough: endpoints without a cluster file, or hosts none of whose members runs.
- *
- * <p>The package may use {@code operation}, {@code health}, {@code datadir}, {@code provision}, {@code session},
- * {@code etcd}, {@code remote}, {@code x509}, {@code command}, {@code output} and {@code failure}.
  */
 @NullMarked
 package dev.quorate.feature.rescue.recover;

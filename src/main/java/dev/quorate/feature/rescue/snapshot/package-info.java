@@ -9,17 +9,12 @@
  * <p>The manifest {@code FILE.json} next to a snapshot describes the cluster at the time it was saved. Only files with a
  * manifest are ever pruned.
  *
- * <p>{@code snapshot.bolt} reads the file format, and {@code snapshot.store} reads what etcd stores in it, so that
- * inspecting a snapshot needs no etcd. SnapshotRestorer is left to the {@code etcdutl} of the snapshot's version, or its
- * {@code etcdctl} before 3.5: the files of a restored member (write-ahead log, membership, raft state) differ between etcd
- * versions.
+ * <p>{@code format.bolt} reads the file format, and {@code format.store} reads what etcd stores in it, so that inspecting a
+ * snapshot needs no etcd. Restoring is left to the {@code etcdutl} of the snapshot's version, or its {@code etcdctl} before
+ * 3.5: the files of a restored member (write-ahead log, membership, raft state) differ between etcd versions.
  *
  * <p>A {@code SnapshotStorage} is a directory of snapshots here, on a host or in a bucket. Buckets are left to rclone: the
- * timers of {@code provision.schedule} need such a program anyway, and a client library for S3 would add many megabytes.
- *
- * <p>The package may use {@code operation}, {@code health}, {@code passphrase}, {@code spec}, {@code x509},
- * {@code provision}, {@code remote}, {@code session}, {@code etcd}, {@code command}, {@code output},
- * {@code undo}, {@code guard}, {@code files} and {@code failure}.
+ * timers of {@code change.schedule} need such a program anyway, and a client library for S3 would add many megabytes.
  */
 @NullMarked
 package dev.quorate.feature.rescue.snapshot;

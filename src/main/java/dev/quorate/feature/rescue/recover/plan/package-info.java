@@ -16,8 +16,6 @@
  * whole log of the survivor counts as committed, as if it had been elected leader. The flag is used on a copy: some
  * releases cannot start a second time with data on which it was used. With the others, the operator may choose to use it on the
  * original ({@link dev.quorate.feature.rescue.recover.plan.ForceInPlace}).
- *
- * <p>The package stands on {@code operation}, {@code snapshot} and {@code datadir}.
  */
 @NullMarked
 package dev.quorate.feature.rescue.recover.plan;
