@@ -120,7 +120,7 @@ class ManualTest {
     private Optional<CommandSpec> commandOf(String span) {
         return binder.catalog().commands().stream()
                 .filter(command -> (span + " ").startsWith(command.words() + " "))
-                .max(Comparator.comparing(command -> command.words().length()));
+                .max(Comparator.comparingInt(command -> command.words().length()));
     }
 
     private static void requireFlags(CommandSpec command, String span) {

@@ -5,7 +5,7 @@ final class ClusterHelp {
 
     static final String INIT = """
         At a terminal, asks for a name and members if they are not given. A name and an address for each member are \
-        enough; the file lists every other setting with its default, to change in an editor.
+        enough; the file lists the usual settings with their defaults, to change in an editor.
 
         --like starts from an example: 000 distribution package and environment file; 001 environment variables and \
         certificates shared by all members; 002 YAML file and certificates with the names of all members; 003 six \
