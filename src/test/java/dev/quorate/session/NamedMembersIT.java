@@ -1,5 +1,10 @@
 package dev.quorate.session;
 
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
@@ -20,20 +25,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lines that begin with members, by name. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NamedMembersIT {
 
     @TempDir
     private Path home;
 
-    private EtcdCluster etcd;
+    private static EtcdCluster etcd;
 
-    @BeforeEach
-    void start() {
+    @BeforeAll
+    static void start() {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).mutualTls().start();
     }
 
-    @AfterEach
-    void stop() {
+    @AfterAll
+    static void stop() {
         etcd.close();
     }
 
@@ -80,7 +86,9 @@ class NamedMembersIT {
         assertThat(other.output()).startsWith("https://" + authority(2) + ", ");
     }
 
+    /** Last, because it leaves the cluster broken. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void findsMembersWithoutAQuorum() {
         etcd.server(0).kill();
         etcd.server(1).kill();

@@ -1,5 +1,8 @@
 package dev.quorate.session;
 
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
@@ -22,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member of a TLS cluster is advertised at a plain URL where somebody listens in. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StepDownIT {
 
     @TempDir
@@ -31,8 +35,9 @@ class StepDownIT {
     private ServerSocket spy;
     private EtcdCluster etcd;
 
-    @BeforeEach
-    void start() throws IOException {
+    @BeforeAll
+    void start(@TempDir Path first) throws IOException {
+        home = first;
         spy = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
         Thread.ofVirtual().start(this::listen);
         etcd = EtcdCluster.of(EtcdBinaries.V3_5)
@@ -42,9 +47,15 @@ class StepDownIT {
         run("user", "add", "root", "--new-user-password=hunter2");
         run("user", "grant-role", "root", "root");
         run("auth", "enable");
+        assertThat(heard.size()).isZero();
     }
 
-    @AfterEach
+    @BeforeEach
+    void forgetWhatWasHeard() {
+        heard.reset();
+    }
+
+    @AfterAll
     void stop() throws IOException {
         etcd.close();
         spy.close();

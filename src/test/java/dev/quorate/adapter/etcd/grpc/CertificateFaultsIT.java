@@ -311,6 +311,10 @@ class CertificateFaultsIT {
     }
 
     private static Failure failure(EtcdCluster cluster, EtcdSettings.Tls tls) {
+        return Diagnoses.finished(() -> attempt(cluster, tls));
+    }
+
+    private static Failure attempt(EtcdCluster cluster, EtcdSettings.Tls tls) {
         try (EtcdClient client = connect(cluster, tls)) {
             return catchThrowableOfType(
                             OperatorException.class,

@@ -85,7 +85,7 @@ final class ConnectionDiagnosisIT {
         try (EtcdCluster frozen = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
             frozen.server(0).freeze();
 
-            Failure failure = failure(EtcdSettings.Tls.NONE, frozen.endpoints().getFirst());
+            Failure failure = attempt(EtcdSettings.Tls.NONE, frozen.endpoints().getFirst());
 
             assertThat(failure.what()).endsWith("it accepts connections but does not answer: the process hangs");
         }
@@ -289,6 +289,10 @@ final class ConnectionDiagnosisIT {
     }
 
     private static Failure failure(EtcdSettings.Tls tls, Endpoint... endpoints) {
+        return Diagnoses.finished(() -> attempt(tls, endpoints));
+    }
+
+    private static Failure attempt(EtcdSettings.Tls tls, Endpoint... endpoints) {
         try (EtcdClient client = client(tls, List.of(endpoints))) {
             long start = System.nanoTime();
             OperatorException thrown = catchThrowableOfType(

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import dev.quorate.testing.Waits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
@@ -35,8 +36,8 @@ final class HealthChecksIT {
             etcd.server(0).kill();
             etcd.server(1).kill();
 
-            assertThat(client.unready(last, Duration.ofSeconds(1)))
-                    .contains("it reads its own data, but read nothing that needs the others within 1s");
+            Waits.await("the member is alone").untilAsserted(() -> assertThat(client.unready(last, Duration.ofSeconds(1)))
+                    .contains("it reads its own data, but read nothing that needs the others within 1s"));
             etcd.server(2).freeze();
             assertThat(client.unready(last, Duration.ofSeconds(1)))
                     .hasValueSatisfying(why -> assertThat(why).startsWith("it read nothing within 1s"));

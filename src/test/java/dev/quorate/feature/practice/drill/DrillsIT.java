@@ -1,5 +1,6 @@
 package dev.quorate.feature.practice.drill;
 
+import org.junit.jupiter.params.provider.FieldSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
@@ -26,9 +27,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All drills, one after the other, on one cluster of local processes. */
+/** Drills, one after the other, on one cluster of local processes. */
 @Timeout(300)
 class DrillsIT {
+
+    /** One for each thing that can be lost: a member's data, the quorum, all data, keys, the unity of the cluster, trust. */
+    private static final List<String> MAIN_DRILLS =
+            List.of("disk-lost", "quorum-lost", "all-lost", "keys-deleted", "two-clusters", "certificates-expired");
 
     @TempDir
     private static Path home;
@@ -56,9 +61,20 @@ class DrillsIT {
         return operator.drills();
     }
 
+    static List<String> otherDrills() {
+        return drills().stream().filter(drill -> !MAIN_DRILLS.contains(drill)).toList();
+    }
+
     @ParameterizedTest
-    @MethodSource("drills")
+    @FieldSource("MAIN_DRILLS")
     void isPassedByDoingWhatRecoverRecommends(String drill) throws Exception {
+        operator.pass(drill);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("otherDrills")
+    void everyOtherIsPassedByDoingWhatRecoverRecommends(String drill) throws Exception {
         operator.pass(drill);
     }
 
