@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,13 +73,22 @@ public final class EtcdCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** How to connect, by the good client certificate with mTLS. */
+    /** How to connect, by the good client certificate with mTLS, and with the program's default timeouts. */
     public EtcdSettings settings() {
+        return settings(EtcdSettings.Timeouts.DEFAULT);
+    }
+
+    /** For tests in which every call is answered, however busy the machine is. */
+    public EtcdSettings patientSettings() {
+        return settings(new EtcdSettings.Timeouts(Duration.ofSeconds(20), Duration.ofSeconds(60)));
+    }
+
+    private EtcdSettings settings(EtcdSettings.Timeouts timeouts) {
         return new EtcdSettings(
                 endpoints(),
                 tls ? tls(certificates.client()) : EtcdSettings.Tls.NONE,
                 Optional.empty(),
-                EtcdSettings.Timeouts.DEFAULT,
+                timeouts,
                 EtcdSettings.KeepAlive.DEFAULT);
     }
 

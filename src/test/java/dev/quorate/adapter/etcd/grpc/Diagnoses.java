@@ -12,6 +12,7 @@ final class Diagnoses {
 
     /** The first failure that names a cause, right or wrong. */
     static Failure finished(Callable<Failure> attempt) {
-        return Waits.await("a diagnosis that ends in time").until(attempt, failure -> failure.refusal() != Refusal.UNANSWERED);
+        return Waits.await("a diagnosis that ends in time")
+                .until(attempt, failure -> failure.refusal() != Refusal.UNANSWERED);
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.adapter.etcd.grpc;
 
-import dev.quorate.testing.Waits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
@@ -11,6 +10,7 @@ import dev.quorate.adapter.etcd.grpc.proto.AlarmRequest;
 import dev.quorate.adapter.etcd.grpc.proto.AlarmType;
 import dev.quorate.adapter.etcd.grpc.proto.MaintenanceGrpc;
 import dev.quorate.adapter.etcd.grpc.proto.StatusRequest;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -36,8 +36,9 @@ final class HealthChecksIT {
             etcd.server(0).kill();
             etcd.server(1).kill();
 
-            Waits.await("the member is alone").untilAsserted(() -> assertThat(client.unready(last, Duration.ofSeconds(1)))
-                    .contains("it reads its own data, but read nothing that needs the others within 1s"));
+            Waits.await("the member is alone")
+                    .untilAsserted(() -> assertThat(client.unready(last, Duration.ofSeconds(1)))
+                            .contains("it reads its own data, but read nothing that needs the others within 1s"));
             etcd.server(2).freeze();
             assertThat(client.unready(last, Duration.ofSeconds(1)))
                     .hasValueSatisfying(why -> assertThat(why).startsWith("it read nothing within 1s"));

@@ -39,7 +39,7 @@ final class MaintenanceIT {
                 .mutualTls()
                 .with("--strict-reconfig-check=false")
                 .start();
-        client = new GrpcClients().connect(etcd.settings());
+        client = new GrpcClients().connect(etcd.patientSettings());
         client.keys().put(PutRequest.of(Bytes.of("some"), Bytes.wrap(new byte[1_000_000])));
     }
 

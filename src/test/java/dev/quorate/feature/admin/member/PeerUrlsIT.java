@@ -114,7 +114,7 @@ class PeerUrlsIT {
     }
 
     private static long proposals() {
-        try (EtcdClient client = new GrpcClients().connect(etcd.settings())) {
+        try (EtcdClient client = new GrpcClients().connect(etcd.patientSettings())) {
             return client.maintenance().status(etcd.endpoints().getFirst()).raftIndex();
         }
     }
@@ -124,7 +124,7 @@ class PeerUrlsIT {
     }
 
     private static List<Member> members(EtcdCluster cluster) {
-        try (EtcdClient client = new GrpcClients().connect(cluster.settings())) {
+        try (EtcdClient client = new GrpcClients().connect(cluster.patientSettings())) {
             return client.membership().list(false).members();
         }
     }

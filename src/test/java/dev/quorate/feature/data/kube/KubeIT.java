@@ -33,7 +33,7 @@ class KubeIT {
     @BeforeAll
     static void start() {
         etcd = EtcdCluster.of(EtcdBinaries.V3_6).start();
-        try (EtcdClient client = new GrpcClients().connect(etcd.settings())) {
+        try (EtcdClient client = new GrpcClients().connect(etcd.patientSettings())) {
             KubeSamples.all().forEach(sample -> client.keys().put(PutRequest.of(sample.key(), sample.value())));
         }
     }
