@@ -1,5 +1,5 @@
 /**
- * The checks of {@code doctor}. To add one, add a class here that implements {@code DoctorCheck}; no list needs to know it.
+ * The checks of {@code doctor}. To add one, implement {@code DoctorCheck} here and list it in {@code DoctorChecks}.
  *
  * <p>The limits are those of the Prometheus alerts that come with etcd ({@code contrib/mixin}), without the time that an
  * alert waits before it is raised. A critical alert is a blocker. The stricter limits of etcd's hardware guide give notes.
