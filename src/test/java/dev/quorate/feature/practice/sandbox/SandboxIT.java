@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -234,8 +235,14 @@ class SandboxIT {
         assertThat(SandboxProcesses.below(directory)).hasSize(3);
     }
 
+    @Test
+    void convergesIfItsConsoleIsKilledInMidStep() throws Exception {
+        convergesWheneverItsConsoleIsKilled(2000);
+    }
+
+    @Tag("long")
     @ParameterizedTest
-    @ValueSource(longs = {700, 1200, 2000})
+    @ValueSource(longs = {700, 1200})
     void convergesWheneverItsConsoleIsKilled(long milliseconds) throws Exception {
         SandboxVictim.diesAfter(home, Duration.ofMillis(milliseconds));
 
