@@ -1,6 +1,7 @@
 package dev.quorate.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.etcd.EtcdBinaries;
@@ -9,14 +10,15 @@ import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,24 +40,34 @@ class TutorialsE2E {
     /** Configured by an environment file and flags; a member that joins must be told in each form, as is shown of 001 too. */
     private static final Set<String> NOT_YAML = Set.of("000", "004");
 
+    /** The number of a host that no member is on, in the tutorials that need one. */
+    private static final int SPARE = 4;
+
     @TempDir
-    private static Path home;
+    private Path home;
 
-    private static TestHosts hosts;
-    private static BuiltProgram quorate;
+    private TestHosts hosts;
+    private BuiltProgram quorate;
 
-    @BeforeAll
-    static void boot() {
-        hosts = TestHosts.fresh(6);
-        quorate = new BuiltProgram(home);
+    /** The one that also restores a snapshot, and has a member leave and come back. */
+    @Test
+    void tutorial004() throws Exception {
+        isDoneVerifiedDoneAgainAndUndone("004");
     }
 
+    @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"000", "001", "002", "003", "004"})
-    void aTutorialIsDoneVerifiedDoneAgainAndUndone(String tutorial) throws Exception {
+    @ValueSource(strings = {"000", "001", "002", "003"})
+    void otherTutorials(String tutorial) throws Exception {
+        isDoneVerifiedDoneAgainAndUndone(tutorial);
+    }
+
+    private void isDoneVerifiedDoneAgainAndUndone(String tutorial) throws Exception {
         String text = Files.readString(TUTORIALS.resolve(tutorial).resolve("cluster.yaml"));
+        hosts = TestHosts.fresh(
+                (int) Math.max(SPARE, MEMBER_NAME.matcher(text).results().count()));
+        quorate = new BuiltProgram(home);
         Map<String, String> places = places(text);
-        makeBare(places.size());
         Path file = Files.writeString(home.resolve(tutorial + ".yaml"), adapted(text, places));
         knowNames(text, places);
         prepare(tutorial);
@@ -94,7 +106,7 @@ class TutorialsE2E {
                 .isBlank();
     }
 
-    private static void restore(Path file) throws Exception {
+    private void restore(Path file) throws Exception {
         BuiltProgram.Result restored = quorate.run("-c", """
                 put state saved
                 snapshot save %1$s
@@ -107,7 +119,7 @@ class TutorialsE2E {
     }
 
     /** A member leaves, its host is provisioned again, and it joins the others in whatever form it is configured. */
-    private static void takeOffAndBringBack(Path file, List<String> members) throws Exception {
+    private void takeOffAndBringBack(Path file, List<String> members) throws Exception {
         BuiltProgram.Result off =
                 quorate.run("cluster", "down", "--file", file.toString(), "--member", members.getLast(), "--yes");
         assertThat(off.status()).as(off.error()).isZero();
@@ -127,21 +139,8 @@ class TutorialsE2E {
         assertThat(again.error()).contains("cluster up: already up to date");
     }
 
-    /** Without what stays on purpose after a cluster was taken down, and what a tutorial that failed left. */
-    private static void makeBare(int count) {
-        for (int index = 1; index <= count; index++) {
-            hosts.run(
-                    "etcd" + index,
-                    "sh",
-                    "-c",
-                    "exec >/dev/null 2>&1; systemctl stop etcd etcd3; dpkg --purge etcd-server etcd-client; userdel etcd;"
-                            + "rm -rf /var/lib/etcd* /etc/etcd* /etc/default/etcd* /etc/systemd/system/etcd*"
-                            + " /lib/systemd/system/etcd.service; systemctl daemon-reload");
-        }
-    }
-
     /** Where each address of the tutorial is among the test hosts. */
-    private static Map<String, String> places(String text) {
+    private Map<String, String> places(String text) {
         Map<String, String> places = new TreeMap<>();
         List<String> members = MEMBER_NAME
                 .matcher(text)
@@ -179,7 +178,7 @@ class TutorialsE2E {
     }
 
     /** Every host, and the operator, knows the names of the tutorial. */
-    private static void knowNames(String text, Map<String, String> places) throws IOException {
+    private void knowNames(String text, Map<String, String> places) throws IOException {
         StringBuilder ssh = new StringBuilder();
         StringBuilder addresses = new StringBuilder("127.0.0.1 localhost\n");
         for (Map.Entry<String, String> place : places.entrySet()) {
@@ -211,7 +210,7 @@ class TutorialsE2E {
     }
 
     /** Tutorial 000 finds etcd installed on its first host, where the package has started a member of its own. */
-    private static void prepare(String tutorial) throws IOException {
+    private void prepare(String tutorial) throws IOException {
         if (!tutorial.equals("000")) {
             return;
         }
@@ -224,7 +223,7 @@ class TutorialsE2E {
         assertThat(hosts.run("etcd1", "systemctl", "is-active", "etcd")).contains("active");
     }
 
-    private static void verify(String tutorial, List<String> addresses) throws IOException {
+    private void verify(String tutorial, List<String> addresses) throws IOException {
         String script = Files.readString(TUTORIALS.resolve("verify-lib.sh"))
                 + Files.readString(TUTORIALS.resolve(tutorial).resolve("verify.sh"))
                 + "finish\n";
@@ -239,7 +238,7 @@ class TutorialsE2E {
     }
 
     /** As the tutorial's last recipe intends, but the member is removed first and its data moved aside. */
-    private static void oneLeaves(Path file) throws Exception {
+    private void oneLeaves(Path file) throws Exception {
         BuiltProgram.Result left =
                 quorate.run("cluster", "down", "--file", file.toString(), "--member", "k8s0etcd6", "--yes");
         assertThat(left.status()).as(left.error()).isZero();
@@ -255,7 +254,7 @@ class TutorialsE2E {
     }
 
     /** What the operator's machine has of it, and what the console says of it. A host that no member is on is its {@code SPARE}. */
-    private static void verifyHere(String tutorial, Path file, List<String> addresses) throws Exception {
+    private void verifyHere(String tutorial, Path file, List<String> addresses) throws Exception {
         String script = Files.readString(TUTORIALS.resolve("verify-lib.sh"))
                 + Files.readString(TUTORIALS.resolve(tutorial).resolve("operator.sh"))
                 + "finish\n";
@@ -266,7 +265,7 @@ class TutorialsE2E {
                 "PKI", own.resolve("clusters/etcd-" + tutorial + "/pki").toString(),
                 "AUDIT", own.resolve("audit.jsonl").toString(),
                 "NAMES", home.resolve("hosts").toString(),
-                "SPARE", hosts.address("etcd4"),
+                "SPARE", hosts.address("etcd" + SPARE),
                 "PATH", programs + ":" + System.getenv("PATH"));
 
         BuiltProgram.Result result = quorate.script(script, variables, addresses);
@@ -277,11 +276,10 @@ class TutorialsE2E {
     }
 
     /** A member comes back by itself after its host lost its power. */
-    private static void awaitStarted() {
-        hosts.run(
-                "etcd1",
-                "bash",
-                "-c",
-                "for i in {1..100}; do systemctl -q is-active etcd || systemctl -q is-active etcd3 && exit; sleep 0.2; done; exit 1");
+    private void awaitStarted() {
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(hosts.run("etcd1", "sh", "-c", "systemctl is-active etcd etcd3 || true")
+                                .lines())
+                        .contains("active"));
     }
 }

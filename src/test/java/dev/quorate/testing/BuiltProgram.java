@@ -13,7 +13,7 @@ import java.util.Map;
 public final class BuiltProgram {
 
     /** {@code -Dquorate.program} tries another build. */
-    private static final String PROGRAM = System.getProperty(
+    public static final String PROGRAM = System.getProperty(
             "quorate.program", Path.of("scripts", "quorate").toAbsolutePath().toString());
 
     private final Path home;

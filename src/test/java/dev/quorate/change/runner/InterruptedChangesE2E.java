@@ -1,10 +1,9 @@
 package dev.quorate.change.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.quorate.Program;
-import dev.quorate.base.time.Polling;
-import dev.quorate.base.time.Sleeper;
 import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.WriteLoad;
@@ -168,10 +167,10 @@ class InterruptedChangesE2E {
     }
 
     /** Until the member that was cut off has a leader again, restarting another one is rightly refused. */
-    private void awaitRejoined() throws InterruptedException {
-        assertThat(new Polling(Sleeper.real(), Duration.ofSeconds(60), Duration.ofSeconds(1))
-                        .until(() ->
-                                cluster.console().run("status").output().contains("3 of 3 voting members healthy")))
-                .isTrue();
+    private void awaitRejoined() {
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() ->
+                        assertThat(cluster.console().run("status").output()).contains("3 of 3 voting members healthy"));
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.change.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.quorate.console.help.EveryStatement;
 import dev.quorate.testing.BuiltProgram;
@@ -10,26 +11,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The console is killed at every step boundary of {@code cluster up}, of bare hosts and of a cluster that runs, which gets another
+ * The console is killed at step boundaries of {@code cluster up}, of bare hosts and of a cluster that runs, which gets another
  * configuration and one member more; running it again goes on where it was.
  */
 @Tag("hosts")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KilledConsoleE2E {
 
     private static final int MOST_RUNS = 60;
@@ -54,25 +54,24 @@ class KilledConsoleE2E {
             "promote member");
 
     @TempDir
-    private static Path home;
+    private Path home;
 
-    private static TestHosts hosts;
-    private static BuiltProgram quorate;
-    private static Path file;
+    private final TestHosts hosts = TestHosts.fresh(4);
+    private BuiltProgram quorate;
+    private Path file;
 
-    @BeforeAll
-    static void boot() throws IOException {
-        hosts = TestHosts.fresh(4);
+    @BeforeEach
+    void open() {
         quorate = new BuiltProgram(home);
         file = home.resolve("killed.yaml");
     }
 
-    private static void writeFile(List<String> members, String more) throws IOException {
+    private void writeFile(List<String> members, String more) throws IOException {
         StringBuilder text = new StringBuilder("name: killed\ntoken: killed-console\nmembers:\n");
         for (String name : members) {
             text.append("  - {name: %s, address: %s}%n".formatted(name, hosts.address(name)));
         }
-        text.append("etcd: {version: %s, source: %s}%n"
+        text.append("etcd: {version: %s, source: %s, programs: [etcd]}%n"
                         .formatted(
                                 EtcdBinaries.V3_6,
                                 EtcdBinaries.etcd(EtcdBinaries.V3_6).getParent()))
@@ -82,29 +81,45 @@ class KilledConsoleE2E {
     }
 
     @Test
-    @Order(1)
-    void converges() throws Exception {
+    void convergesAfterAFewKillsAndKeepsASecondConsoleOut() throws Exception {
+        Set<String> founding = Set.of("distribute certificates", "start member");
+        Set<String> growing = Set.of("add member", "restart member");
+        Set<String> left = new HashSet<>(founding);
+        left.addAll(growing);
+
+        converges(founding, growing, left::remove);
+        assertASecondConsoleIsToldWhoIsAtIt();
+    }
+
+    @Test
+    @Tag("long")
+    void convergesAfterAKillAtEveryStep() throws Exception {
+        converges(STEPS, STEPS_ON_A_CLUSTER_THAT_RUNS, _ -> true);
+    }
+
+    /** The two sets are the steps after which it must have been killed; {@code kills} chooses where it is. */
+    private void converges(Set<String> founding, Set<String> growing, Predicate<String> kills) throws Exception {
         writeFile(List.of("etcd1", "etcd2", "etcd3"), "");
-        assertThat(killedUntilDone()).containsAll(STEPS);
+        assertThat(killedUntilDone(kills)).containsAll(founding);
         assertSettled(3);
         EveryStatement.check(quorate, "killed");
         assertThat(quorate.run("explain", "cluster", "down", "killed").output())
                 .contains("etcd2 (SSH to " + hosts.address("etcd2") + ")", "/etc/etcd");
 
         writeGrown();
-        assertThat(killedUntilDone()).containsAll(STEPS_ON_A_CLUSTER_THAT_RUNS);
+        assertThat(killedUntilDone(kills)).containsAll(growing);
         assertSettled(4);
     }
 
-    private static void writeGrown() throws IOException {
+    private void writeGrown() throws IOException {
         writeFile(List.of("etcd1", "etcd2", "etcd3", "etcd4"), "configuration: {options: {snapshot-count: 20000}}\n");
     }
 
     /** After which steps it was killed before it ran through. */
-    private static Set<String> killedUntilDone() throws Exception {
+    private Set<String> killedUntilDone(Predicate<String> kills) throws Exception {
         Set<String> killedAfter = new TreeSet<>();
         int runs = 0;
-        for (Optional<String> step = runAndKill(); step.isPresent(); step = runAndKill()) {
+        for (Optional<String> step = runAndKill(kills); step.isPresent(); step = runAndKill(kills)) {
             killedAfter.add(step.get());
             runs++;
             assertThat(runs).as("runs that were killed").isLessThan(MOST_RUNS);
@@ -112,16 +127,13 @@ class KilledConsoleE2E {
         return killedAfter;
     }
 
-    private static void assertSettled(int members) throws Exception {
+    private void assertSettled(int members) throws Exception {
         BuiltProgram.Result again = up();
         assertThat(again.error()).contains("cluster up: already up to date");
         assertThat(again.output()).contains("quorum: %1$d of %1$d voting members healthy".formatted(members));
     }
 
-    @Test
-    @Order(2)
-    void aSecondConsoleIsToldWhoIsAtIt() throws Exception {
-        writeGrown();
+    private void assertASecondConsoleIsToldWhoIsAtIt() throws Exception {
         Process first = quorate.start(
                 Files.createTempFile(home, "output", ""),
                 Files.createTempFile(home, "error", ""),
@@ -131,9 +143,7 @@ class KilledConsoleE2E {
                 file.toString(),
                 "--yes");
         Path lock = home.resolve("quorate/clusters/killed/lock");
-        while (first.isAlive() && (!Files.exists(lock) || Files.size(lock) == 0)) {
-            first.waitFor(Duration.ofMillis(10));
-        }
+        soon().until(() -> !first.isAlive() || (Files.exists(lock) && Files.size(lock) > 0));
 
         BuiltProgram.Result second = up();
         first.destroyForcibly().waitFor();
@@ -145,26 +155,36 @@ class KilledConsoleE2E {
         assertThat(up().error()).doesNotContain("another console");
     }
 
-    private static BuiltProgram.Result up() throws Exception {
+    private BuiltProgram.Result up() throws Exception {
         return quorate.run("cluster", "up", "--file", file.toString(), "--yes");
     }
 
-    /** Kills the console as soon as it says that it changed something; answers what, or nothing where nothing was. */
-    private static Optional<String> runAndKill() throws Exception {
+    /** Kills the console as soon as it says that it changed something in a chosen step; answers what, or nothing where nothing was. */
+    private Optional<String> runAndKill(Predicate<String> kills) throws Exception {
         Path error = Files.createTempFile(home, "error", "");
         Process process = quorate.start(
                 Files.createTempFile(home, "output", ""), error, "cluster", "up", "--file", file.toString(), "--yes");
-        while (true) {
-            boolean ended = process.waitFor(Duration.ofMillis(10));
-            Matcher changed = CHANGED.matcher(Files.readString(error));
-            if (changed.find()) {
-                process.destroyForcibly().waitFor();
-                return Optional.of(changed.group(1));
-            }
-            if (ended) {
-                assertThat(process.exitValue()).as(Files.readString(error)).isZero();
-                return Optional.empty();
-            }
+        var killed = new AtomicReference<Optional<String>>(Optional.empty());
+        try {
+            soon().until(() -> {
+                boolean ended = !process.isAlive();
+                killed.set(CHANGED.matcher(Files.readString(error))
+                        .results()
+                        .map(step -> step.group(1))
+                        .filter(kills)
+                        .findFirst());
+                return ended || killed.get().isPresent();
+            });
+        } finally {
+            process.destroyForcibly().waitFor();
         }
+        if (killed.get().isEmpty()) {
+            assertThat(process.exitValue()).as(Files.readString(error)).isZero();
+        }
+        return killed.get();
+    }
+
+    private static ConditionFactory soon() {
+        return await().pollInSameThread().pollInterval(Duration.ofMillis(10)).atMost(Duration.ofMinutes(5));
     }
 }

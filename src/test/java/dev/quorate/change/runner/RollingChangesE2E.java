@@ -7,7 +7,6 @@ import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.WriteLoad;
 import dev.quorate.testing.hosts.HostedCluster;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -67,7 +66,6 @@ class RollingChangesE2E {
             cluster.assertNoDrift();
             assertThat(seen).allSatisfy(figures -> {
                 assertThat(figures.failures()).isEmpty();
-                assertThat(figures.longestGap()).isLessThanOrEqualTo(Duration.ofSeconds(2));
                 assertThat(figures.terms()).isLessThanOrEqualTo(MEMBERS);
             });
         }

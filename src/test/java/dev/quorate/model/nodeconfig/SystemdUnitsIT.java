@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What our reading of a unit, its drop-ins and its files says a program gets, against what the real systemd gives one. */
 @Tag("hosts")
-@Timeout(120)
+@Timeout(600)
 class SystemdUnitsIT {
 
     private static final String UNIT = "etcd-look@a-b.service";
@@ -34,7 +34,7 @@ class SystemdUnitsIT {
 
     @BeforeAll
     static void boot() {
-        hosts = TestHosts.up(1);
+        hosts = TestHosts.fresh(1);
         put("/usr/local/bin/etcd", PROGRAM);
         hosts.run("etcd1", "chmod", "755", "/usr/local/bin/etcd");
     }

@@ -12,9 +12,8 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Real Debian hosts, {@code etcd1} to {@code etcd9}, as {@code scripts/dev/testhosts} boots them; its head says what users and
- * programs they have. All suites that one process runs share one set, which keeps running from one suite to the next:
- * {@link #up} takes hosts as the last suite left them, {@link #fresh} with new disks. A class that
- * uses them is tagged {@code hosts}.
+ * programs they have. The suites that one process runs take turns at one set, and each begins with new disks, so their order
+ * does not matter. A class that uses them is tagged {@code hosts}.
  *
  * <pre>{@code
  * private static final TestHosts HOSTS = TestHosts.fresh(3);   // in a @BeforeAll: skips the suite where there is no root
@@ -31,23 +30,20 @@ public final class TestHosts {
     private final Map<String, String> addresses = new TreeMap<>();
     private final Path folder;
 
-    private TestHosts(String list) {
-        list.lines().map(line -> line.split(" ")).forEach(words -> addresses.put(words[0], words[1]));
-        folder = Path.of(testhosts("folder").strip());
+    private TestHosts(int count) {
+        testhosts("fresh", Integer.toString(count))
+                .lines()
+                .filter(line -> line.matches("etcd\\d [\\d.]+ running"))
+                .map(line -> line.split(" "))
+                .forEach(words -> addresses.put(words[0], words[1]));
+        folder = Path.of(SetOfThisProcess.FOLDER);
     }
 
-    /** At least {@code count} hosts, running and connected. Skips the test where that takes a right this user has not. */
-    public static TestHosts up(int count) {
+    /** Exactly {@code count} hosts with new disks, running and connected. Skips the test where this user cannot boot them. */
+    public static TestHosts fresh(int count) {
         requireTag();
         skipUnlessAble();
-        return new TestHosts(lastLines(testhosts("up", Integer.toString(count))));
-    }
-
-    /** As {@link #up}, the first {@code count} with new disks. */
-    public static TestHosts fresh(int count) {
-        TestHosts hosts = up(count);
-        hosts.reset(hosts.names().subList(0, count).toArray(String[]::new));
-        return hosts;
+        return new TestHosts(count);
     }
 
     /** Without the tag, a suite would be run by plain {@code scripts/test}, which must not need root. */
@@ -67,15 +63,6 @@ public final class TestHosts {
         } catch (IllegalStateException e) {
             Assumptions.abort(e.getMessage());
         }
-    }
-
-    /** What is said on the way stands before the list. */
-    private static String lastLines(String said) {
-        return String.join(
-                "\n",
-                said.lines()
-                        .filter(line -> line.matches("etcd\\d [\\d.]+ \\w+"))
-                        .toList());
     }
 
     public List<String> names() {

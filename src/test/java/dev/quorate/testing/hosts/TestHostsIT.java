@@ -11,10 +11,10 @@ class TestHostsIT {
 
     @Test
     void bootsHostsThatKnowEachOtherAndCanBeCutOff() {
-        TestHosts hosts = TestHosts.up(2);
+        TestHosts hosts = TestHosts.fresh(2);
 
         assertThat(hosts.run("etcd1", "systemctl", "is-active", "ssh")).startsWith("active");
-        assertThat(hosts.run("etcd1", "ping", "-c1", "-W2", "etcd2")).contains("1 received");
+        assertThat(hosts.run("etcd1", "ping", "-c1", "-W30", "etcd2")).contains("1 received");
 
         hosts.cut("etcd2");
 
@@ -26,7 +26,7 @@ class TestHostsIT {
 
     @Test
     void keepsTheDiskOfAHostThatLostItsPowerAndForgetsThatOfOneReset() {
-        TestHosts hosts = TestHosts.up(1);
+        TestHosts hosts = TestHosts.fresh(1);
         hosts.run("etcd1", "sh", "-c", "echo there >/var/lib/mark; sync");
 
         hosts.powerOff("etcd1");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What only whole hosts have: sudo, and a power switch. */
 @Tag("hosts")
-@Timeout(60)
+@Timeout(600)
 class RealHostIT {
 
     private static TestHosts hosts;
@@ -35,7 +35,7 @@ class RealHostIT {
 
     @BeforeAll
     static void boot() {
-        hosts = TestHosts.up(3);
+        hosts = TestHosts.fresh(3);
     }
 
     @BeforeEach

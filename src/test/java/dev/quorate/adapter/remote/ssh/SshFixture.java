@@ -2,7 +2,6 @@ package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,7 @@ import java.util.Optional;
 /** Settings for the test hosts, with a home directory of their own and no agent. */
 record SshFixture(TestHosts hosts, Path home) {
 
-    static final SshLimits LIMITS = new SshLimits(Duration.ofSeconds(3), Duration.ofSeconds(1));
+    static final SshLimits LIMITS = SshLimits.USUAL;
 
     /** Logs in by the set's key and knows all host keys. */
     SshSettings settings(String name, String user) {

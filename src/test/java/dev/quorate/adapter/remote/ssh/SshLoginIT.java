@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,6 +140,7 @@ class SshLoginIT {
     }
 
     @Test
+    @Tag("hosts")
     void asksForAPasswordOnceForSeveralHosts() throws Exception {
         Assumptions.assumeTrue(OpenSshServer.isRoot(), "only a server that root runs may look at passwords");
         Answers operator = new Answers("guess", OpenSshServer.GUEST_PASSWORD);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Files and services of a real host, where root has its say. */
 @Tag("hosts")
-@Timeout(60)
+@Timeout(600)
 class SystemdHostIT {
 
     private static TestHosts hosts;
@@ -38,7 +38,7 @@ class SystemdHostIT {
 
     @BeforeAll
     static void boot() {
-        hosts = TestHosts.up(1);
+        hosts = TestHosts.fresh(1);
     }
 
     @BeforeEach

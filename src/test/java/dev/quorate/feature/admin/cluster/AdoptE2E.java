@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clusters that were made by hand in the manner of the tutorials, taken over by the built program. */
 @Tag("hosts")
-@Timeout(180)
+@Timeout(600)
 public class AdoptE2E {
 
     private static final List<String> NAMES = List.of("etcd1", "etcd2", "etcd3");
@@ -27,14 +28,25 @@ public class AdoptE2E {
     @TempDir
     private Path home;
 
+    @Test
+    void aClusterWithAYamlFileIsAdopted() throws Exception {
+        differsInNothingFromTheFileItIsAdoptedTo(
+                "002", "3.4.23", "/etc/etcd/etcd.conf.yml", "s/log-level: info/log-level: debug/");
+    }
+
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({
         "000, 3.5.16, /etc/default/etcd, s/LISTEN_CLIENT_URLS=.*/LISTEN_CLIENT_URLS=https:\\/\\/0.0.0.0:2379/",
-        "002, 3.4.23, /etc/etcd/etcd.conf.yml, s/log-level: info/log-level: debug/",
         "004, 3.5.16, /lib/systemd/system/etcd.service, s/User=root/User=nobody/"
     })
-    void aClusterMadeByHandDiffersInNothingFromTheFileItIsAdoptedTo(
-            String form, String version, String file, String change) throws Exception {
+    void aClusterWithVariablesOrFlagsIsAdopted(String form, String version, String file, String change)
+            throws Exception {
+        differsInNothingFromTheFileItIsAdoptedTo(form, version, file, change);
+    }
+
+    private void differsInNothingFromTheFileItIsAdoptedTo(String form, String version, String file, String change)
+            throws Exception {
         TestHosts hosts = TestHosts.fresh(3);
         BuiltProgram quorate = new BuiltProgram(home);
         Path certificates = madeByHand(home, hosts, form, version);

@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,19 +32,14 @@ class BinariesE2E {
 
     private static final String NAME = "etcd-v3.5.16-linux-amd64";
 
-    private static TestHosts hosts;
+    private TestHosts hosts;
 
     @TempDir
     private Path home;
 
-    @BeforeAll
-    static void boot() {
-        hosts = TestHosts.up(3);
-    }
-
     @BeforeEach
     void makeBare() {
-        hosts.reset("etcd1", "etcd2", "etcd3");
+        hosts = TestHosts.fresh(3);
     }
 
     @Test
@@ -114,7 +108,7 @@ class BinariesE2E {
                 .change(TestClusters.known(home, spec), new ClusterUp(options), PlanListener.NONE);
     }
 
-    private static ClusterSpec spec(EtcdVersion version, Source source) {
+    private ClusterSpec spec(EtcdVersion version, Source source) {
         boolean packaged = source instanceof Source.Package;
         return TestClusters.spec("binaries", hosts)
                 .withEtcd(new EtcdSpec(

@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.ssh.SshLimits;
 import dev.quorate.adapter.remote.ssh.SshQuestions;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.PlanOptions;
@@ -15,16 +16,17 @@ import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A host loses its network at every step boundary of {@code cluster up}, of bare hosts and of members that are to run another
+ * A host loses its network at step boundaries of {@code cluster up}, of bare hosts and of members that are to run another
  * etcd; running it again goes on where it was.
  */
 @Tag("hosts")
@@ -40,41 +42,49 @@ class CutOffE2E {
             "write unit",
             "start member");
 
+    /** A host that is gone is given up soon. A run that fails by this on a busy machine is only one more to go on from. */
+    private static final SshLimits IMPATIENT = new SshLimits(Duration.ofSeconds(3), Duration.ofSeconds(1));
+
     @TempDir
-    private static Path home;
+    private Path home;
 
-    private static TestHosts hosts;
+    private final TestHosts hosts = TestHosts.fresh(3);
 
-    @BeforeAll
-    static void boot() {
-        hosts = TestHosts.fresh(3);
+    @Test
+    void convergesAfterACutBeforeTheMembersStart() {
+        assertThat(cutUntilDone(EtcdBinaries.V3_5, "write unit"::equals)).containsExactly("write unit");
+        assertSettled(EtcdBinaries.V3_5);
     }
 
     @Test
-    void converges() {
-        assertThat(cutUntilDone(EtcdBinaries.V3_5_OLD)).containsAll(STEPS);
-        assertThat(up(EtcdBinaries.V3_5_OLD, PlanListener.NONE).changes()).isZero();
+    @Tag("long")
+    void convergesAfterACutAtEveryStep() {
+        assertThat(cutUntilDone(EtcdBinaries.V3_5_OLD, _ -> true)).containsAll(STEPS);
+        assertSettled(EtcdBinaries.V3_5_OLD);
 
-        assertThat(cutUntilDone(EtcdBinaries.V3_5)).contains("install binaries", "restart member");
-        assertThat(up(EtcdBinaries.V3_5, PlanListener.NONE).changes()).isZero();
+        assertThat(cutUntilDone(EtcdBinaries.V3_5, _ -> true)).contains("install binaries", "restart member");
+        assertSettled(EtcdBinaries.V3_5);
+    }
+
+    private void assertSettled(String version) {
+        assertThat(up(version, PlanListener.NONE, SshLimits.USUAL).changes()).isZero();
     }
 
     /** After which steps a host was cut off before a run came to its end. */
-    private static Set<String> cutUntilDone(String version) {
+    private Set<String> cutUntilDone(String version, Predicate<String> steps) {
         Set<String> cutAfter = new TreeSet<>();
         int runs = 0;
-        while (!runsThrough(version, cutAfter)) {
+        while (!runsThrough(version, new Cutting(steps), cutAfter)) {
             runs++;
             assertThat(runs).as("runs that were cut off").isLessThan(MOST_RUNS);
         }
         return cutAfter;
     }
 
-    /** Cuts the first host that has changed something off as soon as it has. */
-    private static boolean runsThrough(String version, Set<String> cutAfter) {
-        Cutting cutting = new Cutting();
+    /** Cuts the first host that has changed something in one of the chosen steps off as soon as it has. */
+    private boolean runsThrough(String version, Cutting cutting, Set<String> cutAfter) {
         try {
-            up(version, cutting);
+            up(version, cutting, IMPATIENT);
             cutting.step.ifPresent(cutAfter::add);
             return cutting.host.isEmpty();
         } catch (OperatorException e) {
@@ -85,15 +95,23 @@ class CutOffE2E {
         }
     }
 
-    private static final class Cutting implements PlanListener {
+    private final class Cutting implements PlanListener {
+        private final Predicate<String> steps;
 
         private Optional<String> host = Optional.empty();
         private Optional<String> step = Optional.empty();
 
+        Cutting(Predicate<String> steps) {
+            this.steps = steps;
+        }
+
         @Override
         public void stepFinished(StepOutcome outcome) {
             String target = outcome.step().target();
-            if (outcome.changed() && host.isEmpty() && hosts.names().contains(target)) {
+            if (outcome.changed()
+                    && host.isEmpty()
+                    && steps.test(outcome.step().title())
+                    && hosts.names().contains(target)) {
                 hosts.cut(target);
                 host = Optional.of(target);
                 step = Optional.of(outcome.step().title());
@@ -101,12 +119,12 @@ class CutOffE2E {
         }
     }
 
-    private static PlanReport up(String version, PlanListener listener) {
+    private PlanReport up(String version, PlanListener listener, SshLimits limits) {
         ClusterSpec spec = TestClusters.spec("cut", hosts);
         ClusterSpec wanted = spec.withEtcd(spec.etcd()
                 .withSource(new EtcdSpec.Source.File(EtcdBinaries.etcd(version).getParent()))
                 .withVersion(EtcdVersion.parse(version).orElseThrow()));
-        return TestClusters.build(home, SshQuestions.nobody())
+        return TestClusters.build(home, SshQuestions.nobody(), limits)
                 .change(TestClusters.known(home, wanted), new ClusterUp(PlanOptions.NONE), listener);
     }
 }

@@ -19,11 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Real firewalls that hold back everything else: members reach each other, clients the client port alone, who collects
@@ -39,17 +39,25 @@ class FirewallE2E {
 
     private static TestHosts hosts;
 
-    @BeforeAll
-    static void boot() {
+    @BeforeEach
+    void boot() {
         hosts = TestHosts.fresh(6);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "UFW, ufw allow 22/tcp && ufw --force enable, ufw --force reset",
-        "FIREWALLD, apt-get -q -y --no-install-recommends install firewalld && systemctl enable --now firewalld, systemctl disable --now firewalld"
-    })
-    void membersAndClientsAreLetInAndNobodyElse(Kind kind, String on, String off) {
+    @Test
+    void ufwLetsInMembersAndClientsAndNobodyElse() {
+        letsInMembersAndClientsAndNobodyElse(Kind.UFW, "ufw allow 22/tcp && ufw --force enable");
+    }
+
+    @Test
+    @Tag("long")
+    void firewalldLetsInMembersAndClientsAndNobodyElse() {
+        letsInMembersAndClientsAndNobodyElse(
+                Kind.FIREWALLD,
+                "apt-get -q -y --no-install-recommends install firewalld && systemctl enable --now firewalld");
+    }
+
+    private static void letsInMembersAndClientsAndNobodyElse(Kind kind, String on) {
         MEMBERS.forEach(member -> hosts.run(member, "sh", "-c", "exec 2>&1 >/dev/null; " + on));
         ClusterSpec spec = guarded(kind);
         KnownCluster cluster = TestClusters.known(home, spec);
@@ -59,24 +67,23 @@ class FirewallE2E {
 
         assertThat(operations.preview(cluster, new ClusterUp(PlanOptions.NONE)).settled())
                 .isTrue();
-        assertThat(reach("etcd4", MEMBERS))
-                .as("a client")
-                .containsOnly("22 open, 2379 open, 2380 held back, 2381 held back");
-        assertThat(reach("etcd5", MEMBERS))
+        var client = reach("etcd4", MEMBERS);
+        var collector = reach("etcd5", MEMBERS);
+        var stranger = reach("etcd6", MEMBERS);
+        var peer = reach("etcd1", List.of("etcd2", "etcd3"));
+        assertThat(client.join()).as("a client").containsOnly("22 open, 2379 open, 2380 held back, 2381 held back");
+        assertThat(collector.join())
                 .as("who collects metrics")
                 .containsOnly("22 open, 2379 held back, 2380 held back, 2381 open");
-        assertThat(reach("etcd6", MEMBERS))
+        assertThat(stranger.join())
                 .as("a stranger")
                 .containsOnly("22 open, 2379 held back, 2380 held back, 2381 held back");
-        assertThat(reach("etcd1", List.of("etcd2", "etcd3")))
-                .as("a peer")
-                .containsOnly("22 open, 2379 open, 2380 open, 2381 held back");
+        assertThat(peer.join()).as("a peer").containsOnly("22 open, 2379 open, 2380 open, 2381 held back");
         operations.change(cluster, new ClusterDown(spec, Optional.empty(), false), PlanListener.NONE);
         assertThat(hosts.run("etcd1", "sh", "-c", "ufw show added; firewall-cmd --list-rich-rules 2>/dev/null; true"))
                 .doesNotContain("2379")
                 .doesNotContain("2381")
                 .doesNotContain("2380");
-        MEMBERS.forEach(member -> hosts.run(member, "sh", "-c", off));
     }
 
     /** The operator is a client, as he waits for health. */
@@ -111,9 +118,9 @@ class FirewallE2E {
     }
 
     /** What each of {@code targets} answers; all ports are tried at once, as those held back take all the time there is. */
-    private static List<String> reach(String from, List<String> targets) {
+    private static CompletableFuture<List<String>> reach(String from, List<String> targets) {
         String script = """
-                try() { timeout 5 bash -c ": </dev/tcp/$1/$2" 2>/dev/null && echo "$2 open" || echo "$2 held back"; }
+                try() { timeout 8 bash -c ": </dev/tcp/$1/$2" 2>/dev/null && echo "$2 open" || echo "$2 held back"; }
                 folder=$(mktemp -d)
                 for host; do
                     for port in 22 2379 2380 2381; do try $host $port >$folder/$host-$port & done
@@ -123,6 +130,7 @@ class FirewallE2E {
                 """;
         List<String> command = new ArrayList<>(List.of("bash", "-c", script, "reach"));
         targets.forEach(target -> command.add(hosts.address(target)));
-        return hosts.run(from, command.toArray(String[]::new)).lines().toList();
+        return CompletableFuture.supplyAsync(
+                () -> hosts.run(from, command.toArray(String[]::new)).lines().toList(), Thread.ofPlatform()::start);
     }
 }

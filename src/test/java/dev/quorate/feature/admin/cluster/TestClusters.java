@@ -27,7 +27,6 @@ import dev.quorate.testing.Auditors;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,12 +35,13 @@ import java.util.OptionalInt;
 /** Clusters on the test hosts, and what builds them within the test. */
 final class TestClusters {
 
-    /** A host that is gone is given up soon. */
-    private static final SshLimits IMPATIENT = new SshLimits(Duration.ofSeconds(3), Duration.ofSeconds(1));
-
     private TestClusters() {}
 
     static OperationRunner build(Path home, SshQuestions questions) {
+        return build(home, questions, SshLimits.USUAL);
+    }
+
+    static OperationRunner build(Path home, SshQuestions questions, SshLimits limits) {
         Host here = new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real()));
         OperationTools tools = new OperationTools(
                 here,
@@ -50,12 +50,12 @@ final class TestClusters {
                 new WorkingClock(Clock.systemUTC()),
                 Sleeper.real());
         return new OperationRunner(
-                spec -> connect(spec, home, questions), tools, Auditors.in(home), _ -> Optional.empty());
+                spec -> connect(spec, home, questions, limits), tools, Auditors.in(home), _ -> Optional.empty());
     }
 
     /** As by a console that is opened for one line. */
-    private static ClusterHosts.Hosts connect(ClusterSpec spec, Path home, SshQuestions questions) {
-        SshHosts connections = new SshHosts(questions, Map.of("HOME", home.toString()), IMPATIENT);
+    private static ClusterHosts.Hosts connect(ClusterSpec spec, Path home, SshQuestions questions, SshLimits limits) {
+        SshHosts connections = new SshHosts(questions, Map.of("HOME", home.toString()), limits);
         ClusterHosts.Hosts hosts = new SshClusterHosts(() -> connections).open(spec);
         return new ClusterHosts.Hosts() {
             @Override
@@ -79,7 +79,7 @@ final class TestClusters {
         return new KnownCluster(ClusterDocument.parse(own.file(), SpecWriter.write(spec, "")), spec, own);
     }
 
-    /** Members etcd1 to etcd3, their programs from this machine. */
+    /** Members etcd1 to etcd3, with etcd from this machine; copying etcdctl and etcdutl too takes time. */
     static ClusterSpec spec(String name, TestHosts hosts) {
         return spec(name, hosts, List.of("etcd1", "etcd2", "etcd3"));
     }
@@ -92,7 +92,9 @@ final class TestClusters {
                 .getParent();
         return ClusterSpec.of(name, members)
                 .withToken(name + "-token")
-                .withEtcd(EtcdSpec.DEFAULT.withSource(new EtcdSpec.Source.File(binaries)));
+                .withEtcd(EtcdSpec.DEFAULT
+                        .withSource(new EtcdSpec.Source.File(binaries))
+                        .withPrograms(List.of("etcd")));
     }
 
     /** {@code spec} with etcd of {@code version}; as it is where this machine has none of it. */

@@ -1,13 +1,16 @@
 package dev.quorate.feature.admin.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.TestHosts;
 import dev.quorate.testing.terminal.Key;
 import dev.quorate.testing.terminal.TerminalDriver;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -25,9 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator with a password meets three hosts nobody knows, and ends with a key on all of them. */
 @Tag("hosts")
-@Timeout(120)
+@Timeout(600)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostsE2E {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir
     private static Path home;
@@ -38,7 +43,7 @@ class HostsE2E {
     @BeforeAll
     static void prepare() throws Exception {
         hosts = TestHosts.fresh(3);
-        names = hosts.names().subList(0, 3);
+        names = hosts.names();
         for (String name : names) {
             hosts.run(name, "sh", "-c", "rm -rf ~guest/.ssh");
         }
@@ -133,7 +138,9 @@ class HostsE2E {
         try (TerminalDriver terminal = quorate("host", "exec", "sleep 4730")) {
             terminal.await("Continue?");
             terminal.enter("yes");
-            awaitSleeper();
+            await("the command on the host")
+                    .atMost(PATIENCE)
+                    .until(() -> !sleepers().isEmpty());
             terminal.press(Key.CTRL_C);
             assertThat(terminal.awaitExit()).isNotZero();
         }
@@ -169,13 +176,13 @@ class HostsE2E {
     @Order(6)
     void followsAJournalPastATimeInWhichItsHostWasCutOffAndLosesNothing() throws Exception {
         for (String name : List.of("etcd1", "etcd3")) {
-            String count = "i=0; while [ $i -lt 1000 ]; do i=$((i+1)); echo tick $i; sleep 0.1; done";
+            String count = "i=0; while true; do i=$((i+1)); echo tick $i; sleep 0.1; done";
             hosts.run(name, "systemd-run", "-q", "--unit=ticker", "sh", "-c", count);
         }
         Path output = home.resolve("followed");
         Path notes = home.resolve("notes");
         Process following = new ProcessBuilder(
-                        Path.of("scripts", "quorate").toAbsolutePath().toString(),
+                        BuiltProgram.PROGRAM,
                         "host",
                         "logs",
                         "-f",
@@ -196,7 +203,13 @@ class HostsE2E {
                 hosts.mend("etcd3");
             }
             awaitText(notes, "following " + hosts.address("etcd3") + " again");
-            Thread.sleep(1000);
+            int reached = ticks(output, hosts.address("etcd1")).getLast();
+            for (String name : List.of("etcd1", "etcd3")) {
+                await().atMost(PATIENCE)
+                        .until(
+                                () -> ticks(output, hosts.address(name)),
+                                ticks -> ticks.size() > 100 && ticks.getLast() > reached);
+            }
         } finally {
             following.destroy();
             following.waitFor();
@@ -248,20 +261,8 @@ class HostsE2E {
                 .toList();
     }
 
-    private static void awaitText(Path file, String text) throws Exception {
-        for (int tries = 0; !Files.readString(file).contains(text); tries++) {
-            assertThat(tries)
-                    .as("looks for '" + text + "' in " + Files.readString(file))
-                    .isLessThan(600);
-            Thread.sleep(100);
-        }
-    }
-
-    private static void awaitSleeper() throws InterruptedException {
-        for (int tries = 0; sleepers().isEmpty(); tries++) {
-            assertThat(tries).as("looks for the command on the host").isLessThan(100);
-            Thread.sleep(100);
-        }
+    private static void awaitText(Path file, String text) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(file).content().contains(text));
     }
 
     private static String sleepers() {
@@ -279,11 +280,11 @@ class HostsE2E {
     }
 
     private static TerminalDriver console(String... words) throws Exception {
-        List<String> command = new ArrayList<>(
-                List.of(Path.of("scripts", "quorate").toAbsolutePath().toString()));
+        List<String> command = new ArrayList<>(List.of(BuiltProgram.PROGRAM));
         command.addAll(List.of(words));
         return TerminalDriver.program(command)
                 .size(140, 30)
+                .patience(PATIENCE)
                 .environment("HOME", home.toString())
                 .environment("SSH_AUTH_SOCK", null)
                 .environment("QUORATE_HOME", home.resolve("quorate").toString())

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The journals of real hosts, read by users who may and by users who may not. */
 @Tag("hosts")
-@Timeout(60)
+@Timeout(600)
 class JournalsIT {
 
     private static final String UNIT = "ssh";
@@ -43,7 +43,7 @@ class JournalsIT {
 
     @BeforeAll
     static void boot() {
-        hosts = TestHosts.up(2);
+        hosts = TestHosts.fresh(2);
     }
 
     @BeforeEach
@@ -71,7 +71,8 @@ class JournalsIT {
     /** journalctl opens that file and is silent about all others. */
     @Test
     void evenIfHeHasEntriesOfHisOwn() {
-        hosts.run("etcd2", "su", "ops", "-s", "/bin/sh", "-c", "logger mine; sleep 0.2");
+        hosts.run("etcd2", "su", "ops", "-s", "/bin/sh", "-c", "logger mine");
+        hosts.run("etcd2", "journalctl", "--sync");
 
         assertThatThrownBy(() -> show(UNIT, host("etcd2", "ops"))).hasMessage("ops may not read the journal of etcd2");
     }

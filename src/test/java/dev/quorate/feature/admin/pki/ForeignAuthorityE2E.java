@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * in the hands of the tools it is for. The second half uses the cluster of the first.
  */
 @Tag("hosts")
-@Timeout(180)
+@Timeout(600)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ForeignAuthorityE2E {
 
@@ -182,7 +182,7 @@ class ForeignAuthorityE2E {
         StringBuilder text = new StringBuilder("""
                 name: %s
                 token: foreign
-                etcd: {version: %s, source: %s}
+                etcd: {version: %s, source: %s, programs: [etcd]}
                 ssh: {user: root, identity: %s, known-hosts: %s}
                 certificates: {authority: {import: %s}}
                 members:

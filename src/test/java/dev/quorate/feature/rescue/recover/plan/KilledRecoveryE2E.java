@@ -20,19 +20,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The console gets SIGKILL at every step boundary of every recovery, and is started again. Each recovery is done three times. Where
- * a step runs on all hosts at once, the kill comes when it is done on one host, then on two, then on all.
+ * a step runs on all hosts at once, the kill comes when it is done on one host, then on two, then on all. Only the first round of one
+ * recovery is short enough for every run.
  */
 @Tag("hosts")
-@Tag("long")
 @Timeout(1200)
-@ParameterizedClass
-@MethodSource("rounds")
 class KilledRecoveryE2E {
     private static final String SUMS =
             "find %s -path '*/member/*' -type f ! -name '*.tmp' -exec sha256sum {} + | cut -c1-64";
@@ -42,9 +39,6 @@ class KilledRecoveryE2E {
 
     private static HostedCluster cluster;
     private static int keys;
-
-    @Parameter
-    private int round;
 
     static IntStream rounds() {
         return IntStream.rangeClosed(1, Integer.getInteger("rounds", 3));
@@ -74,39 +68,56 @@ class KilledRecoveryE2E {
     }
 
     @Test
-    void continuesFromASurvivor() throws Exception {
-        loseQuorum();
-        keepsTheOriginal("recover force-new-cluster", "replace data");
+    void continuesFromASurvivorInOneRound() throws Exception {
+        continuesFromASurvivor(1);
     }
 
-    @Test
-    void continuesInPlace() throws Exception {
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("rounds")
+    void continuesFromASurvivor(int round) throws Exception {
         loseQuorum();
-        keepsTheOriginal("recover force-new-cluster --in-place etcd1", "promote member");
+        keepsTheOriginal(round, "recover force-new-cluster", "replace data");
     }
 
-    @Test
-    void restores() throws Exception {
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("rounds")
+    void continuesInPlace(int round) throws Exception {
+        loseQuorum();
+        keepsTheOriginal(round, "recover force-new-cluster --in-place etcd1", "promote member");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("rounds")
+    void restores(int round) throws Exception {
         Path file = home.resolve(keys + ".db");
         cluster.run("snapshot save " + file);
-        keepsTheOriginal("recover restore " + file, "replace data");
+        keepsTheOriginal(round, "recover restore " + file, "replace data");
     }
 
-    @Test
-    void rebuildsAMember() throws Exception {
-        keepsTheOriginal("recover member etcd1", "add member");
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("rounds")
+    void rebuildsAMember(int round) throws Exception {
+        keepsTheOriginal(round, "recover member etcd1", "add member");
     }
 
-    @Test
-    void replacesAWrongCa() throws Exception {
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("rounds")
+    void replacesAWrongCa(int round) throws Exception {
         for (String host : List.of("etcd2", "etcd3")) {
             on(host, "systemctl stop etcd; cd /etc/etcd/pki && cp peer.crt ca.crt && systemctl start --no-block etcd");
         }
-        killUntilDone("recover certificates", "distribute certificates");
+        killUntilDone(round, "recover certificates", "distribute certificates");
     }
 
-    @Test
-    void setsThePasswordOfRoot() throws Exception {
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("rounds")
+    void setsThePasswordOfRoot(int round) throws Exception {
         Path password = Files.writeString(home.resolve("password"), "new" + round);
         try (EtcdClient client = new GrpcClients().connect(cluster.client())) {
             client.access().addUser("root", "lost");
@@ -114,7 +125,7 @@ class KilledRecoveryE2E {
             client.access().enable();
         }
 
-        killUntilDone("recover auth --new-password-file " + password, "set password of root");
+        killUntilDone(round, "recover auth --new-password-file " + password, "set password of root");
 
         assertThat(cluster.directory()).isDirectoryNotContaining("glob:**.pem");
         cluster.refused("get key/0 --user root:lost");
@@ -128,12 +139,12 @@ class KilledRecoveryE2E {
         }
     }
 
-    private void keepsTheOriginal(String line, String step) throws Exception {
+    private void keepsTheOriginal(int round, String line, String step) throws Exception {
         List<String> original = on("etcd1", "systemctl stop etcd; " + SUMS.formatted("/var/lib/etcd"))
                 .lines()
                 .toList();
 
-        killUntilDone(line, step);
+        killUntilDone(round, line, step);
 
         assertThat(original)
                 .isNotEmpty()
@@ -153,7 +164,7 @@ class KilledRecoveryE2E {
     }
 
     /** @param step one of those after which the console must have been killed */
-    private void killUntilDone(String line, String step) throws Exception {
+    private void killUntilDone(int round, String line, String step) throws Exception {
         KilledConsole.Outcome outcome = KilledConsole.repeat(home, line + " --yes", round, () -> requireAdvice(line));
         System.out.printf(
                 "round %d of %s: %d kills: %s%n",
