@@ -125,9 +125,6 @@ final class EndpointProbe {
      * the connection, but the alert is lost if the client is still writing.
      */
     private EndpointProblem cutOff(IOException cause, int attempts) throws IOException {
-        if (security.ownFaults().isEmpty()) {
-            return closed(cause);
-        }
         if (attempts == 1) {
             return new TlsFailures(endpoint, security).ownFault().orElseGet(() -> closed(cause));
         }
@@ -153,10 +150,14 @@ final class EndpointProbe {
                 throw e;
             }
         }
-        return agreed ? new TlsFailures(endpoint, security).ownFault().orElseGet(EndpointProbe::turnedAway) : notEtcd();
+        return agreed ? new TlsFailures(endpoint, security).ownFault().orElseGet(this::turnedAway) : notEtcd();
     }
 
-    private static EndpointProblem turnedAway() {
+    /** Without a client certificate nothing can be revoked: the alert that asks for one was lost. */
+    private EndpointProblem turnedAway() {
+        if (security.ownFaults().isEmpty()) {
+            return TlsFailures.noClientCertificate("it closed the connection right after the TLS handshake");
+        }
         return new EndpointProblem(
                 "it closed the connection right after the TLS handshake",
                 "is the client certificate revoked (client-crl-file)? look for \"rejected connection\" in etcd's log"

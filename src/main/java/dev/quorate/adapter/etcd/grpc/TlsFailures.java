@@ -60,6 +60,12 @@ final class TlsFailures {
         return security.ownFaults().flatMap(faults -> faults.look(clock.instant()));
     }
 
+    static EndpointProblem noClientCertificate(String evidence) {
+        return new EndpointProblem(
+                "it asks for a client certificate and none is given (" + evidence + ")",
+                "give one with --cert and --key");
+    }
+
     private EndpointProblem refused(String alert) {
         if (alert.equals("protocol_version")) {
             return new EndpointProblem("it refuses our TLS versions (1.2 and 1.3)", "raise its --tls-max-version");
@@ -69,9 +75,7 @@ final class TlsFailures {
         }
         Optional<ClientCertificateFaults> own = security.ownFaults();
         if (own.isEmpty()) {
-            return new EndpointProblem(
-                    "it asks for a client certificate and none is given (" + alert + ")",
-                    "give one with --cert and --key");
+            return noClientCertificate(alert);
         }
         return own.get()
                 .look(clock.instant())
