@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.snapshot.DownloadedSnapshot;
 import dev.quorate.change.snapshot.VerifiedSnapshot;
@@ -32,7 +33,7 @@ record DataSalvage(Survivor survivor) {
     VerifiedSnapshot saveTo(Path file) throws InterruptedException {
         Node node = survivor.node();
         Host host = node.host();
-        Path directory = StateDirectory.of(node, "survivor").getFirst().copied();
+        Path directory = MemberStorage.of(node, "survivor").getFirst().copied();
         Path copy = directory.resolve("data").resolve("member");
         host.run(COPY.changes(node.data(), node.logDirectory(), directory).within(LIMIT))
                 .orThrow();

@@ -8,6 +8,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.node.LogReason;
+import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.ServiceUnit;
 import dev.quorate.kernel.plan.Step;
@@ -51,7 +52,7 @@ record ForceMember(Node node, String mark, Polling patience) implements Step {
     }
 
     private Path copy() throws InterruptedException {
-        return StateDirectory.of(node, mark).getFirst().parked();
+        return MemberStorage.of(node, mark).getFirst().parked();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.model.nodeconfig.Setting;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ final class StagedData {
 
     private final Node node;
     private final String mark;
-    private @Nullable List<StateDirectory> directories;
+    private @Nullable List<MemberStorage> directories;
 
     /** Remembered because it is final, so that the host is not asked again before every later step. */
     private volatile boolean replaced;
@@ -49,9 +50,9 @@ final class StagedData {
         return node;
     }
 
-    private synchronized List<StateDirectory> directories() throws InterruptedException {
+    private synchronized List<MemberStorage> directories() throws InterruptedException {
         if (directories == null) {
-            directories = StateDirectory.of(node, mark);
+            directories = MemberStorage.of(node, mark);
         }
         return directories;
     }
@@ -63,7 +64,7 @@ final class StagedData {
         if (files().stat(receipt(RESTORED)).isEmpty()) {
             return Progress.NOTHING;
         }
-        for (StateDirectory directory : directories()) {
+        for (MemberStorage directory : directories()) {
             if (!files().list(restored(directory)).isEmpty()) {
                 return Progress.RESTORED;
             }
@@ -92,13 +93,13 @@ final class StagedData {
                 .map(log -> data.resolve(node.dataDirectory().relativize(log))));
     }
 
-    private static Path restored(StateDirectory directory) {
+    private static Path restored(MemberStorage directory) {
         return directory.staged().resolve(DATA);
     }
 
     /** Creates the directories to restore into, empty. */
     void begin() throws InterruptedException {
-        for (StateDirectory directory : directories()) {
+        for (MemberStorage directory : directories()) {
             files().delete(directory.staged());
             files().makeDirectory(directory.staged(), FileAccess.PRIVATE_DIRECTORY);
         }
@@ -107,7 +108,7 @@ final class StagedData {
     /** Records that the new data is complete, and gives it to the member's user. */
     void complete() throws InterruptedException {
         if (node.owner().isPresent()) {
-            for (StateDirectory directory : directories()) {
+            for (MemberStorage directory : directories()) {
                 node.host()
                         .run(GIVE.changes(node.owner().get(), restored(directory)))
                         .orThrow();
@@ -119,7 +120,7 @@ final class StagedData {
     /** The changes of {@link #replace}, as a plan shows them. */
     List<String> changes() throws InterruptedException {
         List<String> changes = new ArrayList<>();
-        for (StateDirectory directory : directories()) {
+        for (MemberStorage directory : directories()) {
             if (!state(directory).isEmpty()) {
                 changes.add("move the content of %s to %s".formatted(directory.path(), directory.parked()));
             }
@@ -131,12 +132,12 @@ final class StagedData {
     /** Moves the old data aside and the new data to its place. The member must be stopped. */
     void replace() throws InterruptedException {
         if (files().stat(receipt(PARKED)).isEmpty()) {
-            for (StateDirectory directory : directories()) {
+            for (MemberStorage directory : directories()) {
                 park(directory, state(directory));
             }
             write(PARKED);
         }
-        for (StateDirectory directory : directories()) {
+        for (MemberStorage directory : directories()) {
             List<String> restored = files().list(restored(directory));
             park(directory, state(directory).stream().filter(restored::contains).toList());
             files().makeDirectory(directory.path(), node.access(FileAccess.PRIVATE_DIRECTORY));
@@ -148,7 +149,7 @@ final class StagedData {
      * Moves {@code old} aside. If the host restarted after an interruption, its member was started without data and has
      * written some again, which must not mix with the old.
      */
-    private void park(StateDirectory directory, List<String> old) throws InterruptedException {
+    private void park(MemberStorage directory, List<String> old) throws InterruptedException {
         if (old.isEmpty()) {
             return;
         }
@@ -158,9 +159,9 @@ final class StagedData {
         move(old, directory.path(), target);
     }
 
-    private List<String> state(StateDirectory directory) throws InterruptedException {
+    private List<String> state(MemberStorage directory) throws InterruptedException {
         return files().list(directory.path()).stream()
-                .filter(StateDirectory::isState)
+                .filter(MemberStorage::isState)
                 .toList();
     }
 
@@ -173,7 +174,7 @@ final class StagedData {
     /** Where the old data is, for directories that had any. */
     List<Path> parked() throws InterruptedException {
         List<Path> parked = new ArrayList<>();
-        for (StateDirectory directory : directories()) {
+        for (MemberStorage directory : directories()) {
             if (files().stat(directory.parked()).isPresent()) {
                 parked.add(directory.parked());
             }
@@ -187,7 +188,7 @@ final class StagedData {
     }
 
     void clear() throws InterruptedException {
-        for (StateDirectory directory : directories().reversed()) {
+        for (MemberStorage directory : directories().reversed()) {
             files().delete(directory.staged());
         }
     }

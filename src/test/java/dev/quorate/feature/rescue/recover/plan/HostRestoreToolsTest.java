@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.change.binary.EtcdBinaries;
 import dev.quorate.change.snapshot.RestoreTool;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

@@ -8,6 +8,7 @@ import dev.quorate.format.datadir.LogPosition;
 import dev.quorate.format.datadir.MemberLog;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.quorate.feature.rescue.recover.plan;
+package dev.quorate.testing;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.Host;
@@ -11,17 +11,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A member whose data is recovered. */
-final class TestNode {
+public final class TestNode {
 
-    static final EtcdVersion VERSION = new EtcdVersion(3, 5, 30);
+    public static final EtcdVersion VERSION = new EtcdVersion(3, 5, 30);
 
     private TestNode() {}
 
-    static Node on(Host host, Path data) {
+    public static Node on(Host host, Path data) {
         return on(host, NodeSettings.NONE.with(Setting.DATA_DIR, data));
     }
 
-    static Node on(Host host, NodeSettings settings) {
+    public static Node on(Host host, NodeSettings settings) {
         return new Node(
                 "etcd1",
                 host,

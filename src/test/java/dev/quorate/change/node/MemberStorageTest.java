@@ -1,4 +1,4 @@
-package dev.quorate.feature.rescue.recover.plan;
+package dev.quorate.change.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,13 +6,14 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.testing.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class StateDirectoryTest {
+class MemberStorageTest {
 
     @TempDir
     private Path directory;
@@ -23,7 +24,7 @@ class StateDirectoryTest {
         Path link = Files.createSymbolicLink(directory.resolve("etcd"), disk);
         Host host = new LocalHost("etcd1", new Supervisor(Map.of(), Sleeper.real()));
 
-        assertThat(StateDirectory.of(TestNode.on(host, link), "now"))
-                .containsExactly(new StateDirectory(disk, false, "now"));
+        assertThat(MemberStorage.of(TestNode.on(host, link), "now"))
+                .containsExactly(new MemberStorage(disk, false, "now"));
     }
 }

@@ -1,10 +1,9 @@
-package dev.quorate.feature.rescue.recover.plan;
+package dev.quorate.change.node;
 
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.change.node.Node;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
  * @param mounted whether it is a mount point: then the other directories are inside it
  * @param mark a timestamp, part of the new names
  */
-record StateDirectory(Path path, boolean mounted, String mark) {
+public record MemberStorage(Path path, boolean mounted, String mark) {
 
     private static final Set<String> OF_THE_FILE_SYSTEM = Set.of("lost+found");
     private static final String PARKED = ".parked-";
@@ -27,14 +26,14 @@ record StateDirectory(Path path, boolean mounted, String mark) {
     private static final String COPIED = ".copy-";
 
     /** The data directory of {@code node}, then that of its write-ahead log if it is elsewhere. */
-    static List<StateDirectory> of(Node node, String mark) throws InterruptedException {
-        List<StateDirectory> directories = new ArrayList<>();
+    public static List<MemberStorage> of(Node node, String mark) throws InterruptedException {
+        List<MemberStorage> directories = new ArrayList<>();
         for (Path path : node.stateDirectories()) {
             Path real = real(node.host(), path);
             boolean mounted = node.host()
                     .run(ShellCommand.reads("mountpoint", "-q", real))
                     .succeeded();
-            directories.add(new StateDirectory(real, mounted, mark));
+            directories.add(new MemberStorage(real, mounted, mark));
         }
         return directories;
     }
@@ -50,17 +49,17 @@ record StateDirectory(Path path, boolean mounted, String mark) {
     }
 
     /** Where the old data is moved. */
-    Path parked() {
+    public Path parked() {
         return beside(PARKED);
     }
 
     /** Where the new data is until it takes the place of the old. */
-    Path staged() {
+    public Path staged() {
         return beside(RESTORED);
     }
 
     /** Where the data is copied to, to be read by etcd. */
-    Path copied() {
+    public Path copied() {
         return beside(COPIED);
     }
 
@@ -69,7 +68,7 @@ record StateDirectory(Path path, boolean mounted, String mark) {
     }
 
     /** Whether {@code name}, an entry of the directory, is state of the member. */
-    static boolean isState(String name) {
+    public static boolean isState(String name) {
         return !OF_THE_FILE_SYSTEM.contains(name)
                 && Stream.of(PARKED, RESTORED, COPIED).noneMatch(name::startsWith);
     }
