@@ -20,7 +20,7 @@ public interface Leases {
 
     /**
      * Renews the lease at intervals of a third of its TTL, until {@code listener} returns false, the lease no longer exists
-     * (reported as a TTL of 0) or the thread is interrupted.
+     * (reported as a TTL of 0) or the thread is interrupted. After the first renewal, it outlasts outages shorter than the TTL.
      */
     void keepAlive(long id, Predicate<KeptAlive> listener) throws InterruptedException;
 

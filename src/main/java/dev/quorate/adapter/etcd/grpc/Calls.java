@@ -92,15 +92,27 @@ final class Calls {
     }
 
     /** A ready channel and the headers for a stream on it. */
-    StreamStart startStream(Collection<Endpoint> avoided) throws CallFailedException, InterruptedException {
+    StreamStart startStream(Rpc<?, ?> rpc, Collection<Endpoint> avoided)
+            throws CallFailedException, InterruptedException {
         ReadyChannel channel = channels.connect(endpoints, avoided);
-        Metadata headers = new Metadata();
-        authentication.authenticate(headers, channel, deadline());
-        return new StreamStart(channel, headers);
+        Metadata headers = headers(rpc);
+        boolean newToken = authentication.authenticate(headers, channel, deadline());
+        return new StreamStart(channel, headers, newToken);
     }
 
-    /** @param headers with the token */
-    record StreamStart(ReadyChannel channel, Metadata headers) {}
+    /**
+     * @param headers with the token
+     * @param newToken whether it was requested for this stream
+     */
+    record StreamStart(ReadyChannel channel, Metadata headers, boolean newToken) {}
+
+    private static Metadata headers(Rpc<?, ?> rpc) {
+        Metadata headers = new Metadata();
+        if (rpc.needsLeader()) {
+            headers.put(HAS_LEADER, "true");
+        }
+        return headers;
+    }
 
     TokenAuthentication authentication() {
         return authentication;
@@ -164,6 +176,7 @@ final class Calls {
 
     private void avoid(CallFailedException unanswered) {
         channels.suspect(unanswered.endpoint());
+        authentication.doubt();
         if (endpoints.size() > 1 && !unanswered.disconnected()) {
             channels.reconnect(endpoints);
         }
@@ -171,11 +184,8 @@ final class Calls {
 
     private <Q, A> A attempt(Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline)
             throws CallFailedException, InterruptedException {
-        Metadata headers = new Metadata();
+        Metadata headers = headers(rpc);
         authentication.authenticate(headers, channel, deadline);
-        if (rpc.needsLeader()) {
-            headers.put(HAS_LEADER, "true");
-        }
         long sent = System.nanoTime();
         try {
             return UnaryCall.send(channel, rpc.method(), request, headers, deadline);

@@ -6,6 +6,8 @@ import dev.quorate.adapter.etcd.grpc.proto.LeaseGrpc;
 import dev.quorate.adapter.etcd.grpc.proto.LeaseLeasesRequest;
 import dev.quorate.adapter.etcd.grpc.proto.LeaseLeasesResponse;
 import dev.quorate.adapter.etcd.grpc.proto.LeaseStatus;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
@@ -15,7 +17,10 @@ import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.LeaseRevokeResponse;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
+import io.grpc.Deadline;
+import io.grpc.Status;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** The Lease service. */
@@ -34,6 +39,7 @@ final class GrpcLeases implements Leases {
             Rpc.read(io.etcd.jetcd.api.LeaseGrpc.getLeaseKeepAliveMethod());
 
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
+    private static final Duration BETWEEN_TRIES = Duration.ofMillis(250);
 
     private final Calls calls;
     private final Sleeper pause = Sleeper.real();
@@ -88,13 +94,32 @@ final class GrpcLeases implements Leases {
 
     @Override
     public void keepAlive(long id, Predicate<KeptAlive> listener) throws InterruptedException {
-        while (true) {
-            KeptAlive kept = keepAliveOnce(id);
-            if (!listener.test(kept) || kept.ttl() <= 0) {
-                return;
-            }
+        KeptAlive kept = keepAliveOnce(id);
+        while (listener.test(kept) && kept.ttl() > 0) {
+            Deadline expiry = Deadline.after(kept.ttl(), TimeUnit.SECONDS);
             Duration third = Duration.ofSeconds(kept.ttl()).dividedBy(3);
             pause.sleep(third.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : third);
+            kept = keepAliveBefore(expiry, id);
         }
+    }
+
+    /** Keeps trying while the cluster is unavailable, as long as the lease may still exist. */
+    private KeptAlive keepAliveBefore(Deadline expiry, long id) throws InterruptedException {
+        while (true) {
+            try {
+                return keepAliveOnce(id);
+            } catch (OperatorException e) {
+                if (!isUnavailable(e) || expiry.isExpired()) {
+                    throw e;
+                }
+                pause.sleep(BETWEEN_TRIES);
+            }
+        }
+    }
+
+    private static boolean isUnavailable(OperatorException failure) {
+        return failure.failure().exitCode() == ExitCode.BAD_CONNECTION
+                || (failure.getCause() instanceof CallFailedException call
+                        && call.status().getCode() == Status.Code.UNAVAILABLE);
     }
 }

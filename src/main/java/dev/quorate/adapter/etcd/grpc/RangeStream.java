@@ -48,7 +48,7 @@ final class RangeStream implements AutoCloseable {
     /** Starts a stream; empty if the member in use is known not to support it, or if the call fails. */
     static Optional<RangeStream> open(Calls calls, RangeRequest request) {
         try {
-            Calls.StreamStart start = calls.startStream(Set.of());
+            Calls.StreamStart start = calls.startStream(Rpc.read(METHOD).local(), Set.of());
             Channels channels = calls.channels();
             if (channels.withoutStreams(start.channel().endpoint())) {
                 return Optional.empty();

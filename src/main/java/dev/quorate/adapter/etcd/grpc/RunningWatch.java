@@ -6,7 +6,6 @@ import dev.quorate.adapter.etcd.WatchResponse;
 import dev.quorate.adapter.etcd.Watches;
 import dev.quorate.adapter.etcd.grpc.proto.WatchAnswer;
 import dev.quorate.adapter.etcd.grpc.proto.WatchCreateRequest;
-import dev.quorate.adapter.etcd.grpc.proto.WatchGrpc;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import io.etcd.jetcd.api.Event;
@@ -26,7 +25,7 @@ final class RunningWatch implements Watches.Watch {
 
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long LONGEST_PAUSE_MILLIS = 1000;
-    private static final Rpc<?, ?> RPC = Rpc.read(WatchGrpc.getWatchMethod());
+    private static final Rpc<?, ?> RPC = WatchStream.RPC;
 
     private final Calls calls;
     private final WatchRequest request;
@@ -44,7 +43,7 @@ final class RunningWatch implements Watches.Watch {
         this.request = request;
         this.listener = listener;
         this.position = new WatchPosition(request.startRevision());
-        this.stream = open(Set.of());
+        this.stream = openPatiently(Set.of());
     }
 
     /** Starts the watch and waits until etcd has confirmed it. */
@@ -85,6 +84,24 @@ final class RunningWatch implements Watches.Watch {
         end.complete(null);
     }
 
+    /** Retries if the login fails for a reason that passes, such as an election. */
+    private WatchStream openPatiently(Set<CallFailedException> before)
+            throws CallFailedException, InterruptedException {
+        Retries retries = calls.retries(Rpc.Effect.READ);
+        Set<CallFailedException> failed = before;
+        while (true) {
+            try {
+                return open(failed);
+            } catch (CallFailedException e) {
+                if (retries.after(e) == Retries.Next.GIVE_UP) {
+                    throw e;
+                }
+                pause(FIRST_PAUSE_MILLIS);
+                failed = Set.of(e);
+            }
+        }
+    }
+
     /** The answer that confirms the watch. Retries after an expired token or a temporary loss of the leader. */
     private WatchAnswer first() throws CallFailedException, InterruptedException {
         Retries retries = calls.retries(Rpc.Effect.READ);
@@ -97,7 +114,7 @@ final class RunningWatch implements Watches.Watch {
                     throw e;
                 }
                 pause(FIRST_PAUSE_MILLIS);
-                stream = open(Set.of(e));
+                stream = openPatiently(Set.of(e));
             } catch (InterruptedException e) {
                 stream.close();
                 throw e;
@@ -218,7 +235,7 @@ final class RunningWatch implements Watches.Watch {
                 .setFragment(fragments)
                 .build();
         TracedRequests.withhold(RPC, create);
-        return WatchStream.open(calls.startStream(avoided), create);
+        return WatchStream.open(calls, avoided, create);
     }
 
     private boolean isClosed() {

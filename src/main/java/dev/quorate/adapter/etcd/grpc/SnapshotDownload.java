@@ -15,7 +15,7 @@ import java.util.Set;
 final class SnapshotDownload {
 
     private static final Rpc<SnapshotRequest, SnapshotResponse> SNAPSHOT =
-            Rpc.read(MaintenanceGrpc.getSnapshotMethod());
+            Rpc.read(MaintenanceGrpc.getSnapshotMethod()).local();
 
     /** Number of parts in flight, of 32 KiB each: enough that neither side waits for the other. */
     private static final int AHEAD = 64;
@@ -24,6 +24,7 @@ final class SnapshotDownload {
     private static final int VERSION = 4;
 
     private final Calls calls;
+    private boolean begun;
 
     SnapshotDownload(Calls calls) {
         this.calls = calls;
@@ -32,7 +33,7 @@ final class SnapshotDownload {
     /** Streams the database to {@code sink}. Returns the member's storage version, empty if it does not report one. */
     String run(Maintenance.SnapshotSink sink) throws IOException {
         try {
-            return download(sink);
+            return downloadLoggedIn(sink);
         } catch (CallFailedException e) {
             throw calls.failures().explain(SNAPSHOT, e);
         } catch (InterruptedException e) {
@@ -40,15 +41,29 @@ final class SnapshotDownload {
         }
     }
 
+    /** etcd checks the token before it sends the first part, so a second attempt repeats nothing. */
+    private String downloadLoggedIn(Maintenance.SnapshotSink sink)
+            throws CallFailedException, InterruptedException, IOException {
+        try {
+            return download(sink);
+        } catch (CallFailedException e) {
+            if (begun || !calls.authentication().renewable(e)) {
+                throw e;
+            }
+            return download(sink);
+        }
+    }
+
     private String download(Maintenance.SnapshotSink sink)
             throws CallFailedException, InterruptedException, IOException {
         Duration patience = calls.dialTimeout();
-        try (AnswerStream<SnapshotRequest, SnapshotResponse> stream =
-                AnswerStream.open(calls.startStream(Set.of()), SNAPSHOT.method(), CallOptions.DEFAULT, AHEAD)) {
+        try (AnswerStream<SnapshotRequest, SnapshotResponse> stream = AnswerStream.open(
+                calls.startStream(SNAPSHOT, Set.of()), SNAPSHOT.method(), CallOptions.DEFAULT, AHEAD)) {
             stream.send(SnapshotRequest.getDefaultInstance());
             stream.finish();
             String version = "";
             Optional<SnapshotResponse> part = stream.nextWithin(patience);
+            begun = true;
             while (part.isPresent()) {
                 version = version(part.get()).orElse(version);
                 sink.accept(

@@ -7,74 +7,126 @@ import dev.quorate.adapter.etcd.EtcdSettings.Token;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
+import io.grpc.ConnectivityState;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates calls with a token. Unless the operator gave one, it is requested with user and password before the
  * first call, and again when etcd no longer accepts it. A token is valid for all members.
+ *
+ * <p>etcd does not refuse a token from before a restore. The token contains an index of the log, and etcd holds the call until
+ * the new log has reached it. A write that hangs so cannot be sent again. Therefore a token is in doubt as soon as the
+ * connection on which it was issued ends, and is replaced before the next call.
  */
 final class TokenAuthentication {
 
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
+    /** Without their prefix, which is {@code auth:} for some calls of older versions, and else {@code etcdserver:}. */
     private static final List<String> REFUSALS_OF_A_TOKEN =
-            List.of("etcdserver: invalid auth token", "etcdserver: revision of auth store is old");
+            List.of("invalid auth token", "revision of auth store is old", "revision in header is old");
 
     /** Refusals of a call without a token. etcd then takes the user from the client certificate, or has none. */
-    private static final List<String> REFUSALS_WITHOUT_ONE = List.of(
-            "etcdserver: user name is empty", "etcdserver: user name not found", "etcdserver: permission denied");
+    private static final List<String> REFUSALS_WITHOUT_ONE =
+            List.of("user name is empty", "user name not found", "etcdserver: permission denied");
 
     private final Optional<Credentials> credentials;
     /** A lock for each member, so that a member that does not answer its login delays no calls to the others. */
     private final Map<Endpoint, Object> logins = new ConcurrentHashMap<>();
 
-    private @Nullable String token;
+    private @Nullable Login login;
+
+    /** The result of one login. Its token is empty if the cluster has authentication disabled. */
+    private static final class Login {
+        final String token;
+        volatile boolean doubted;
+
+        Login(String token) {
+            this.token = token;
+        }
+    }
 
     TokenAuthentication(Optional<Identity> identity) {
         credentials = identity.filter(Credentials.class::isInstance).map(Credentials.class::cast);
-        token = identity.filter(Token.class::isInstance)
+        login = identity.filter(Token.class::isInstance)
                 .map(Token.class::cast)
-                .map(Token::text)
+                .map(given -> new Login(given.text()))
                 .orElse(null);
     }
 
-    /** Adds the token to {@code headers}, requesting it through {@code channel} if there is none yet. */
-    void authenticate(Metadata headers, ReadyChannel channel, Deadline deadline)
+    /**
+     * Adds the token to {@code headers}, requesting it through {@code channel} if there is none or it is in doubt.
+     *
+     * @return whether the token was requested for this call
+     */
+    boolean authenticate(Metadata headers, ReadyChannel channel, Deadline deadline)
             throws CallFailedException, InterruptedException {
-        String known = token();
-        if (known == null && credentials.isPresent()) {
-            known = logIn(credentials.get(), channel, deadline);
+        Login before = login();
+        Login known = before;
+        if (credentials.isPresent() && (known == null || known.doubted)) {
+            known = logIn(channel, deadline, headers.containsKey(Calls.HAS_LEADER));
         }
-        if (known != null && !known.isEmpty()) {
-            headers.put(TOKEN, known);
+        if (known != null && !known.token.isEmpty()) {
+            headers.put(TOKEN, known.token);
         }
+        return !Objects.equals(known, before);
     }
 
-    private String logIn(Credentials user, ReadyChannel channel, Deadline deadline)
+    /** A login needs a quorum. So a call that a member can answer alone uses the token in doubt if there is no new one. */
+    private Login logIn(ReadyChannel channel, Deadline deadline, boolean needsLeader)
             throws CallFailedException, InterruptedException {
         synchronized (logins.computeIfAbsent(channel.endpoint(), _ -> new Object())) {
-            String known = token();
-            if (known != null) {
+            Login known = login();
+            if (known == null) {
+                return keep(fetch(channel, new Metadata(), deadline), channel);
+            }
+            if (!known.doubted) {
                 return known;
             }
-            String fetched = fetch(user, channel, deadline);
-            keep(fetched);
-            return fetched;
+            Metadata headers = new Metadata();
+            headers.put(Calls.HAS_LEADER, "true");
+            try {
+                return keep(fetch(channel, headers, needsLeader ? deadline : half(deadline)), channel);
+            } catch (CallFailedException e) {
+                if (needsLeader) {
+                    throw e;
+                }
+                return known;
+            }
         }
     }
 
-    private synchronized @Nullable String token() {
-        return token;
+    private static Deadline half(Deadline deadline) {
+        return Deadline.after(deadline.timeRemaining(TimeUnit.NANOSECONDS) / 2, TimeUnit.NANOSECONDS);
     }
 
-    private synchronized void keep(String fetched) {
-        token = fetched;
+    private synchronized @Nullable Login login() {
+        return login;
+    }
+
+    private Login keep(String token, ReadyChannel issuer) {
+        Login fetched = new Login(token);
+        synchronized (this) {
+            login = fetched;
+        }
+        issuer.channel().notifyWhenStateChanged(ConnectivityState.READY, () -> fetched.doubted = true);
+        return fetched;
+    }
+
+    /** Lets the next call log in first, because this one got no answer. Behind a proxy, that is the only sign of a restore. */
+    synchronized void doubt() {
+        if (login != null) {
+            login.doubted = true;
+        }
     }
 
     /**
@@ -83,29 +135,44 @@ final class TokenAuthentication {
      */
     synchronized boolean renewable(CallFailedException failure) {
         boolean stale = REFUSALS_OF_A_TOKEN.stream().anyMatch(failure::says);
-        boolean turnedOn = token != null
-                && token.isEmpty()
+        boolean turnedOn = login != null
+                && login.token.isEmpty()
                 && REFUSALS_WITHOUT_ONE.stream().anyMatch(failure::says);
-        if (credentials.isEmpty() || !(stale || turnedOn)) {
-            return false;
+        return (stale || turnedOn) && discard();
+    }
+
+    /**
+     * Like {@link #renewable}, for the reason with which etcd cancels a new watch. Older versions report an invalid token
+     * there as a missing permission.
+     */
+    boolean renewableAfterWatch(String reason) {
+        return Stream.concat(REFUSALS_OF_A_TOKEN.stream(), REFUSALS_WITHOUT_ONE.stream())
+                        .anyMatch(reason::contains)
+                && discard();
+    }
+
+    /** Returns false if there is no way to get another token. */
+    private synchronized boolean discard() {
+        if (credentials.isPresent()) {
+            login = null;
         }
-        token = null;
-        return true;
+        return credentials.isPresent();
     }
 
     /**
      * Requests a token; empty if the cluster has authentication disabled, so that user and password do not matter. A
      * failure is reported as one of the call that needs the token, of which nothing has been sent yet.
      */
-    private static String fetch(Credentials credentials, ReadyChannel channel, Deadline deadline)
+    private String fetch(ReadyChannel channel, Metadata headers, Deadline deadline)
             throws CallFailedException, InterruptedException {
+        Credentials user = credentials.orElseThrow();
         AuthenticateRequest request = AuthenticateRequest.newBuilder()
-                .setName(credentials.user())
-                .setPassword(credentials.password())
+                .setName(user.user())
+                .setPassword(user.password())
                 .build();
         try {
             AuthenticateResponse answer =
-                    UnaryCall.send(channel, AuthGrpc.getAuthenticateMethod(), request, new Metadata(), deadline);
+                    UnaryCall.send(channel, AuthGrpc.getAuthenticateMethod(), request, headers, deadline);
             return answer.getToken();
         } catch (CallFailedException e) {
             if (e.says("etcdserver: authentication is not enabled")) {

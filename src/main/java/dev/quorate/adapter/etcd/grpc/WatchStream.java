@@ -9,10 +9,13 @@ import dev.quorate.adapter.etcd.grpc.proto.WatchProgressRequest;
 import io.grpc.CallOptions;
 import io.grpc.Status;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 
 /** One watch on one stream of one endpoint. */
 final class WatchStream implements AutoCloseable {
+
+    static final Rpc<WatchCommand, WatchAnswer> RPC = Rpc.read(WatchGrpc.getWatchMethod());
 
     private static final int AHEAD = 2;
 
@@ -26,20 +29,30 @@ final class WatchStream implements AutoCloseable {
 
     private static final CallOptions OPTIONS = CallOptions.DEFAULT.withMaxInboundMessageSize(MAX_ANSWER);
 
+    private static final Status INVALID_TOKEN =
+            Status.UNAUTHENTICATED.withDescription("etcdserver: invalid auth token");
+
     private static final WatchCommand PROGRESS = WatchCommand.newBuilder()
             .setProgressRequest(WatchProgressRequest.getDefaultInstance())
             .build();
 
     private final AnswerStream<WatchCommand, WatchAnswer> stream;
 
-    private WatchStream(AnswerStream<WatchCommand, WatchAnswer> stream) {
+    /** Empty if the token was requested for this stream, so that another one would not help. */
+    private final Optional<TokenAuthentication> renewal;
+
+    private WatchStream(AnswerStream<WatchCommand, WatchAnswer> stream, Optional<TokenAuthentication> renewal) {
         this.stream = stream;
+        this.renewal = renewal;
     }
 
     /** Starts the watch. A member that knows no leader ends it instead of staying silent. */
-    static WatchStream open(Calls.StreamStart start, WatchCreateRequest create) {
-        start.headers().put(Calls.HAS_LEADER, "true");
-        WatchStream watch = new WatchStream(AnswerStream.open(start, WatchGrpc.getWatchMethod(), OPTIONS, AHEAD));
+    static WatchStream open(Calls calls, Collection<Endpoint> avoided, WatchCreateRequest create)
+            throws CallFailedException, InterruptedException {
+        Calls.StreamStart start = calls.startStream(RPC, avoided);
+        WatchStream watch = new WatchStream(
+                AnswerStream.open(start, RPC.method(), OPTIONS, AHEAD),
+                Optional.of(calls.authentication()).filter(_ -> !start.newToken()));
         watch.stream.send(WatchCommand.newBuilder().setCreateRequest(create).build());
         return watch;
     }
@@ -56,7 +69,7 @@ final class WatchStream implements AutoCloseable {
 
     /** The next answer, however long it takes. If etcd just ends the stream, it is shutting down. */
     WatchAnswer next() throws CallFailedException, InterruptedException {
-        Optional<WatchAnswer> answer = stream.next();
+        Optional<WatchAnswer> answer = checked(stream.next());
         if (answer.isEmpty()) {
             throw new CallFailedException(endpoint(), Status.UNAVAILABLE.withDescription("the stream ended"), true);
         }
@@ -65,7 +78,18 @@ final class WatchStream implements AutoCloseable {
 
     /** The next answer, or empty if it takes longer than {@code patience}. */
     Optional<WatchAnswer> next(Duration patience) throws CallFailedException, InterruptedException {
-        return stream.next(patience);
+        return checked(stream.next(patience));
+    }
+
+    /** etcd refuses the token of a watch in an answer, not with a status. This turns it into the failure that other calls get. */
+    private Optional<WatchAnswer> checked(Optional<WatchAnswer> answer) throws CallFailedException {
+        Optional<String> refusal =
+                answer.filter(each -> each.getCreated() && each.getCanceled()).map(WatchAnswer::getCancelReason);
+        if (refusal.isPresent() && renewal.isPresent() && renewal.get().renewableAfterWatch(refusal.get())) {
+            stream.close();
+            throw new CallFailedException(endpoint(), INVALID_TOKEN, true);
+        }
+        return answer;
     }
 
     void requestProgress() {
