@@ -68,7 +68,8 @@ final class ConnectionDiagnosis {
             looks.put(endpoint, look);
             Daemons.start("probe " + endpoint, look);
         }
-        long end = System.nanoTime() + LOOK.toNanos() * 2;
+        // A probe limits each wait for the server itself. This limit is for name servers and for a busy machine.
+        long end = System.nanoTime() + LOOK.multipliedBy(2).plus(dialTimeout).toNanos();
         Map<Endpoint, EndpointProblem> findings = new LinkedHashMap<>();
         for (Map.Entry<Endpoint, FutureTask<EndpointProblem>> look : looks.entrySet()) {
             findings.put(look.getKey(), await(look.getValue(), end));
