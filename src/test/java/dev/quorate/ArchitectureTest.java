@@ -13,6 +13,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -21,6 +22,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import dev.quorate.feature.Feature;
+import dev.quorate.kernel.plan.ForwardingStep;
+import dev.quorate.kernel.plan.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -206,6 +209,45 @@ class ArchitectureTest {
                         .or(inPackage("kernel.command")))
                 .because("a plan does the same whoever runs it and however it is shown")
                 .allowEmptyShould(true)
+                .check(PROGRAM);
+    }
+
+    @Test
+    void aStepThatWrapsAnotherForwardsToIt() {
+        fields().that()
+                .haveRawType(Step.class)
+                .and()
+                .areDeclaredInClassesThat(assignableTo(Step.class))
+                .should()
+                .beDeclaredInClassesThat(assignableTo(ForwardingStep.class))
+                .because("a wrapper that lists the methods by hand drops the next one")
+                .check(PROGRAM);
+    }
+
+    /** Drills and the sandbox cause outages on purpose, and the commands of etcdctl do what they are told. */
+    @ParameterizedTest
+    @CsvSource({
+        "Services, stop|kill, StopMember|StopOldMember|ForceMember|DisturbMember|DrillContext|DataDamage",
+        "Services, start, StartMember|DataDamage",
+        "Services, restart, RestartMember|RestartSilentMember",
+        "Membership, remove, RemoveMember|MemberCommands",
+        "Membership, add, AddMember|MemberCommands",
+        "RemoveMember, <init>, LeaveStages",
+        "StartMember, withNewData, JoinStages|RestoreStages",
+        "StopMember, regardlessOfQuorum, RemovalStages|MoveData|ParkLeftovers|StopOldMember|ForceInPlace|PurgeSandbox|SandboxCommands|DataDamage",
+    })
+    void nothingGoesAroundTheStepsThatGuardAMember(String type, String methods, String callers) {
+        DescribedPredicate<JavaAccess<?>> guarded = DescribedPredicate.describe(
+                type + "." + methods,
+                access -> access.getTargetOwner().getSimpleName().equals(type)
+                        && access.getName().matches(methods));
+        noClasses()
+                .that(not(inPackage("adapter")))
+                .and()
+                .haveNameNotMatching(".*\\.(" + callers + ")(\\$.*)?")
+                .should()
+                .accessTargetWhere(guarded)
+                .because("these steps ask the QuorumPolicy and check the member's data")
                 .check(PROGRAM);
     }
 

@@ -27,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -90,7 +89,7 @@ public final class CertificateInstallation {
 
     /** Starts members that are down, possibly because their certificates expired. */
     public Stage start() {
-        return Stage.oneByOne(distributions.keySet(), layout -> new StartMember(layout.node()));
+        return Stage.oneByOne(distributions.keySet(), layout -> new StartMember(layout.node(), cluster.etcd()));
     }
 
     public Stage restart(RestartRules rules) {
@@ -121,14 +120,7 @@ public final class CertificateInstallation {
 
     /** {@code stage}, which a dry run leaves open while files are to be distributed: it would wait for each broken member. */
     public Stage afterDistribution(Stage stage) {
-        return Stage.parallel(
-                stage.steps(),
-                step -> new Deferred(
-                        step.title(),
-                        step.target(),
-                        DistributeCertificates.TITLE,
-                        List.of(),
-                        () -> Optional.of(step).filter(_ -> isDistributed())));
+        return stage.map(step -> Deferred.until(step, DistributeCertificates.TITLE, this::isDistributed));
     }
 
     private boolean isDistributed() {

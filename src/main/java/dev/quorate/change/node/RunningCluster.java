@@ -145,7 +145,14 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
 
     /** Like {@link #look(EtcdClient)}, but waits some seconds if the members are electing a leader. */
     public ClusterState afterElection(EtcdClient client) throws InterruptedException {
-        return stateOf(ClusterProbe.afterElection(client, ProbeTimeouts.of(LONGEST_LOOK), patience.pause()));
+        ClusterState state =
+                stateOf(ClusterProbe.afterElection(client, ProbeTimeouts.of(LONGEST_LOOK), patience.pause()));
+        if (!state.electing()) {
+            return state;
+        }
+        // A probe that waits for a dead leader outlasts the election, and reports the answers from its beginning.
+        patience.pause().sleep(patience.interval());
+        return look(client);
     }
 
     private static ClusterState stateOf(ProbeResult result) {

@@ -11,8 +11,6 @@ import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.stages.SwitchMember;
-import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Step;
@@ -141,7 +139,7 @@ public final class RollingChange {
             }
             if (recorded.isEmpty()) {
                 claim(records(_ -> true));
-            } else if (!passed || step instanceof RestartMember || step instanceof SwitchMember) {
+            } else if (!passed || step.isPausePoint()) {
                 check(step);
             }
             passed = true;

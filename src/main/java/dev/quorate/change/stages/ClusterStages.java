@@ -252,7 +252,7 @@ public final class ClusterStages {
      */
     public Stage startMembers() {
         return Stage.oneByOne(
-                staying(), member -> new StartMember(member.layout().node()));
+                staying(), member -> new StartMember(member.layout().node(), cluster.etcd()));
     }
 
     /**

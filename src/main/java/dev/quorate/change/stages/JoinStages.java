@@ -50,7 +50,7 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
                         "write unit",
                         List.of(layout.spec().service().file()),
                         known -> new WriteUnit(known.host(), known.unit(), known.joined()))),
-                Stage.of(new StartMember(layout.node())),
+                Stage.of(StartMember.withNewData(layout.node())),
                 Stage.of(new PromoteMember(
                         newcomer, cluster.with(context.tools().patience(OperationTools.TO_CATCH_UP)))));
     }

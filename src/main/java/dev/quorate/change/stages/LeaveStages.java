@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.OperationContext;
@@ -44,22 +45,34 @@ public record LeaveStages(
 
     /** Moves only the member's data aside: the member is to join again on the same host. */
     public List<Stage> keepingTheHost() {
-        return Stage.sequence(
-                leave(),
-                ifReachable(List.of(
-                        Stage.of(new StopMember(leaving.node())),
-                        Stage.of(new ParkDataDirectory(leaving.node(), cluster.timestamp())))),
-                List.of(remember()));
+        List<Stage> onHost = List.of(
+                Stage.of(stop(leaving.node())), Stage.of(new ParkDataDirectory(leaving.node(), cluster.timestamp())));
+        return Stage.sequence(leave(), ifReachable(onHost), List.of(remember()));
     }
 
-    /** Moves the member's data aside and removes everything else that was installed on the host. */
+    /** Moves the member's data aside and removes everything else that was installed on the host, if the host answers. */
     public List<Stage> leavingTheHost() {
-        return Stage.sequence(
-                leave(),
-                ifReachable(new RemovalStages(cluster, List.of(leaving), false).stages()),
-                List.of(remember()));
+        return Stage.sequence(leave(), ifReachable(removal(false)), List.of(remember()));
     }
 
+    /**
+     * Removes the member from a host that has to be cleared, or refuses. The record of members is left to the caller.
+     *
+     * @param purge whether to delete the data instead of moving it aside
+     */
+    public List<Stage> clearingTheHost(boolean purge) {
+        return Stage.sequence(leave(), removal(purge));
+    }
+
+    private List<Stage> removal(boolean purge) {
+        return new RemovalStages(cluster, List.of(leaving), purge).stages(this::stop);
+    }
+
+    private StopMember stop(Node node) {
+        return StopMember.afterRemoval(node, cluster.etcd(others));
+    }
+
+    /** The one way out of a cluster. */
     private List<Stage> leave() {
         RunningCluster staying = cluster.etcd(others);
         JoiningMember member = new JoiningMember(leaving.node());
@@ -85,12 +98,7 @@ public record LeaveStages(
     private List<Stage> ifReachable(List<Stage> stages) {
         Reach reach = new Reach(leaving.host());
         return stages.stream()
-                .map(stage -> new Stage(
-                        stage.title(),
-                        stage.order(),
-                        stage.steps().stream()
-                                .map(step -> new IfReachable(reach, step))
-                                .toList()))
+                .map(stage -> stage.map(step -> new IfReachable(reach, step)))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 
@@ -9,7 +10,7 @@ import dev.quorate.kernel.plan.StepState;
  * @param installed installs the program in its final place
  * @param aside puts the program next to that place
  */
-record PrepareProgram(Step installed, Step aside) implements Step {
+record PrepareProgram(Step installed, Step aside) implements ForwardingStep {
 
     static final String TITLE = "prepare binaries";
 
@@ -19,17 +20,12 @@ record PrepareProgram(Step installed, Step aside) implements Step {
     }
 
     @Override
-    public String target() {
-        return aside.target();
+    public Step wrapped() {
+        return aside;
     }
 
     @Override
     public StepState inspect() throws InterruptedException {
         return installed.inspect() instanceof StepState.Done done ? done : aside.inspect();
-    }
-
-    @Override
-    public void apply() throws InterruptedException {
-        aside.apply();
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.change.stages;
 
 import dev.quorate.change.journal.ChangeRecords;
+import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeDirectory;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
@@ -22,6 +23,7 @@ import dev.quorate.model.spec.ProfileSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The stages that remove members from their hosts, so that the hosts can be provisioned again. They do not change the
@@ -35,10 +37,15 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
         leaving = List.copyOf(leaving);
     }
 
+    /** For the end of a whole cluster, or for hosts whose members have left it long ago. */
     public List<Stage> stages() {
+        return stages(StopMember::regardlessOfQuorum);
+    }
+
+    List<Stage> stages(Function<Node, StopMember> stop) {
         ClusterSpec spec = cluster.spec();
         return List.of(
-                Stage.parallel(leaving, layout -> new StopMember(layout.node())),
+                Stage.parallel(leaving, layout -> stop.apply(layout.node())),
                 Stage.parallel(leaving, this::removeData),
                 Stage.parallel(leaving, layout -> new RemoveSchedule(new ScheduleLayout(layout)))
                         .onlyIf(spec.service().onHosts()),

@@ -13,6 +13,7 @@ import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.step.host.CheckBinaries;
 import dev.quorate.change.step.host.CheckHost;
 import dev.quorate.change.step.member.CheckRejoin;
+import dev.quorate.change.step.member.RemoveMember;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.Deferred;
@@ -150,19 +151,9 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
     /** While the member is still in the cluster with its old data, a dry run cannot determine how it will join. */
     private List<Stage> afterLeaving(OperationContext cluster, List<Stage> joining) {
         AtomicBoolean left = new AtomicBoolean();
-        List<Stage> stages = new ArrayList<>();
-        for (Stage stage : joining) {
-            List<Deferred> steps = stage.steps().stream()
-                    .map(step -> new Deferred(
-                            step.title(),
-                            step.target(),
-                            "remove member",
-                            List.of(),
-                            () -> hasLeft(cluster, left) ? Optional.of(step) : Optional.empty()))
-                    .toList();
-            stages.add(new Stage(stage.title(), stage.order(), steps));
-        }
-        return stages;
+        return joining.stream()
+                .map(stage -> stage.map(step -> Deferred.until(step, RemoveMember.TITLE, () -> hasLeft(cluster, left))))
+                .toList();
     }
 
     /** Whether the member has been removed; still true after it has joined again. */

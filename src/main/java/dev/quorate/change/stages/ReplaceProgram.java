@@ -2,8 +2,8 @@ package dev.quorate.change.stages;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
-import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 
 /**
@@ -12,21 +12,11 @@ import java.nio.file.Path;
  * @param aside path of the new program
  * @param install installs the new program from the operator's machine, in case there is none at {@code aside}
  */
-record ReplaceProgram(Host host, Path aside, Path program, Step install) implements Step {
+record ReplaceProgram(Host host, Path aside, Path program, Step install) implements ForwardingStep {
 
     @Override
-    public String title() {
-        return install.title();
-    }
-
-    @Override
-    public String target() {
-        return install.target();
-    }
-
-    @Override
-    public StepState inspect() throws InterruptedException {
-        return install.inspect();
+    public Step wrapped() {
+        return install;
     }
 
     @Override

@@ -68,14 +68,27 @@ public record SwitchMember(String title, String member, List<? extends Step> fil
     @Override
     public void apply() throws InterruptedException {
         for (Step file : files) {
-            if (!(file.inspect() instanceof StepState.Done)) {
+            if (isOpen(file)) {
                 file.apply();
                 file.inspect();
             }
         }
-        if (!(restart.inspect() instanceof StepState.Done)) {
+        if (isOpen(restart)) {
             restart.apply();
         }
+    }
+
+    private static boolean isOpen(Step part) throws InterruptedException {
+        StepState state = part.inspect();
+        if (state instanceof StepState.Blocked blocked) {
+            throw blocked.failure();
+        }
+        return !(state instanceof StepState.Done);
+    }
+
+    @Override
+    public boolean isPausePoint() {
+        return true;
     }
 
     @Override

@@ -1,23 +1,35 @@
 package dev.quorate.kernel.plan;
 
+import dev.quorate.base.time.Polling;
 import java.util.List;
 import java.util.Optional;
 
-/** A step that can be built only from the result of an earlier one. */
-public final class Deferred implements Step {
+/** A step that can be built or inspected only after an earlier one has run. */
+public final class Deferred implements ForwardingStep {
 
-    private final String title;
-    private final String target;
-    private final String earlier;
-    private final List<String> foreseen;
+    private final Placeholder placeholder;
     private final Making making;
-
-    private volatile Optional<? extends Step> applied = Optional.empty();
+    private volatile Step made;
+    private volatile boolean applied;
 
     /** Builds the step, or returns nothing while it is too early. */
     @FunctionalInterface
     public interface Making {
         Optional<? extends Step> make() throws InterruptedException;
+    }
+
+    /** Stands for the step until it can be built. */
+    private record Placeholder(String title, String target, String earlier, List<String> foreseen) implements Step {
+
+        @Override
+        public StepState inspect() {
+            return StepState.unknownUntil(earlier, foreseen);
+        }
+
+        @Override
+        public void apply() {
+            throw new IllegalStateException(title + " came before " + earlier);
+        }
     }
 
     /**
@@ -26,43 +38,64 @@ public final class Deferred implements Step {
      * @param making builds the step again for each inspection; returns nothing while it is too early
      */
     public Deferred(String title, String target, String earlier, List<String> foreseen, Making making) {
-        this.title = title;
-        this.target = target;
-        this.earlier = earlier;
-        this.foreseen = List.copyOf(foreseen);
+        this.placeholder = new Placeholder(title, target, earlier, List.copyOf(foreseen));
         this.making = making;
+        this.made = placeholder;
+    }
+
+    /** {@code step}, which is not inspected until {@code ready} holds. */
+    public static Deferred until(Step step, String earlier, Polling.Condition ready) {
+        Deferred deferred = new Deferred(
+                step.title(),
+                step.target(),
+                earlier,
+                List.of(),
+                () -> ready.holds() ? Optional.of(step) : Optional.empty());
+        deferred.made = step;
+        return deferred;
+    }
+
+    /** The step that was built last, except that the one that was applied is kept for its notes. */
+    @Override
+    public Step wrapped() {
+        return made;
     }
 
     @Override
     public String title() {
-        return title;
+        return placeholder.title();
     }
 
     @Override
     public String target() {
-        return target;
+        return placeholder.target();
+    }
+
+    @Override
+    public int turn() throws InterruptedException {
+        return make().turn();
     }
 
     @Override
     public StepState inspect() throws InterruptedException {
-        Optional<? extends Step> step = making.make();
-        return step.isPresent() ? step.get().inspect() : StepState.unknownUntil(earlier, foreseen);
+        return make().inspect();
     }
 
     @Override
     public void apply() throws InterruptedException {
-        applied = making.make();
-        applied.orElseThrow(() -> new IllegalStateException(title + " came before " + earlier))
-                .apply();
+        Step step = make();
+        applied = true;
+        step.apply();
     }
 
-    @Override
-    public Optional<String> progress() {
-        return applied.flatMap(Step::progress);
-    }
-
-    @Override
-    public List<String> notes() {
-        return applied.map(Step::notes).orElse(List.of());
+    private Step make() throws InterruptedException {
+        Optional<? extends Step> step = making.make();
+        if (step.isEmpty()) {
+            return placeholder;
+        }
+        if (!applied) {
+            made = step.get();
+        }
+        return step.get();
     }
 }

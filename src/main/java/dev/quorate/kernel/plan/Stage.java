@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Steps that belong together, usually the same one for several targets. A stage begins when the previous one is
@@ -68,6 +69,11 @@ public record Stage(
     /** The same stage, which a plan leaves out unless {@code condition} holds. */
     public Stage onlyIf(boolean condition) {
         return condition ? this : new Stage(title, order, List.of(), branch, question);
+    }
+
+    /** The same stage, with each step replaced by what {@code wrap} makes of it. */
+    public Stage map(UnaryOperator<Step> wrap) {
+        return new Stage(title, order, steps.stream().map(wrap).toList(), branch, question);
     }
 
     public static Stage of(Step step) {

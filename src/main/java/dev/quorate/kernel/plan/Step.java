@@ -50,4 +50,9 @@ public interface Step {
     default int turn() throws InterruptedException {
         return 0;
     }
+
+    /** Whether a rolling change that was paused or aborted stops before this step. */
+    default boolean isPausePoint() {
+        return false;
+    }
 }

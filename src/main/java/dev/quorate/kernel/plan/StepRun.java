@@ -89,7 +89,7 @@ final class StepRun {
                 case StepState.Done done -> StepOutcome.unchanged(step, done, took());
                 case StepState.Needed needed -> answer.to(needed);
                 case StepState.UnknownUntil unknown -> answer.to(unknown);
-                case StepState.Blocked blocked -> failed(found, refused(blocked));
+                case StepState.Blocked blocked -> failed(found, blocked.failure());
             };
         } catch (OperatorException e) {
             return failed(found, e);
@@ -113,7 +113,7 @@ final class StepRun {
                 failed(open, OperatorException.of(ExitCode.ERROR, "still to be done afterwards: " + why));
             case StepState.UnknownUntil(String earlier, String why, var changes) ->
                 failed(open, OperatorException.of(ExitCode.ERROR, "unknown afterwards, until: " + earlier));
-            case StepState.Blocked blocked -> failed(open, refused(blocked));
+            case StepState.Blocked blocked -> failed(open, blocked.failure());
         };
     }
 
@@ -130,10 +130,6 @@ final class StepRun {
 
     private StepOutcome failed(StepState found, OperatorException failure) {
         return StepOutcome.failed(step, found, failure, took());
-    }
-
-    private static OperatorException refused(StepState.Blocked blocked) {
-        return OperatorException.of(ExitCode.ERROR, blocked.reason(), blocked.remedy());
     }
 
     private Duration took() {

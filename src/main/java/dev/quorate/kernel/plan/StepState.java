@@ -1,5 +1,7 @@
 package dev.quorate.kernel.plan;
 
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import java.util.Collection;
 import java.util.List;
 
@@ -56,7 +58,13 @@ public sealed interface StepState {
      * @param reason what prevents it
      * @param remedy what the operator can do about it
      */
-    record Blocked(String reason, String remedy) implements StepState {}
+    record Blocked(String reason, String remedy) implements StepState {
+
+        /** For a step that finds this out while it is applied. */
+        public OperatorException failure() {
+            return OperatorException.of(ExitCode.ERROR, reason, remedy);
+        }
+    }
 
     static StepState done() {
         return done("");

@@ -1,6 +1,7 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
@@ -11,20 +12,20 @@ import java.util.List;
  * @param architecture as etcd's releases name it
  * @param hosts the hosts that may need the step
  */
-public record ForArchitecture(String architecture, List<Host> hosts, Step step) implements Step {
+public record ForArchitecture(String architecture, List<Host> hosts, Step step) implements ForwardingStep {
 
     public ForArchitecture {
         hosts = List.copyOf(hosts);
     }
 
     @Override
-    public String title() {
-        return step.title();
+    public String target() {
+        return step.target() + " for " + architecture;
     }
 
     @Override
-    public String target() {
-        return step.target() + " for " + architecture;
+    public Step wrapped() {
+        return step;
     }
 
     @Override
@@ -35,15 +36,5 @@ public record ForArchitecture(String architecture, List<Host> hosts, Step step) 
             }
         }
         return StepState.done("no host is " + architecture);
-    }
-
-    @Override
-    public boolean changes() {
-        return step.changes();
-    }
-
-    @Override
-    public void apply() throws InterruptedException {
-        step.apply();
     }
 }

@@ -72,7 +72,7 @@ public record AddMember(JoiningMember newcomer, RunningCluster cluster, boolean 
         if (newcomer.learns() && learner.isPresent()) {
             return anotherLearns(learner.get());
         }
-        return judge(state.votes());
+        return judgeVotes(state);
     }
 
     private boolean hasData() throws InterruptedException {
@@ -102,24 +102,14 @@ public record AddMember(JoiningMember newcomer, RunningCluster cluster, boolean 
                         + (learner.started() ? learner.name() : learner.hexId()));
     }
 
-    private StepState judge(Quorum now) {
-        Quorum next = newcomer.learns() ? now : now.afterAddingVoter();
-        boolean founding = now.voters() == 1;
-        if (!now.present() || (!next.present() && !founding)) {
-            return StepState.blocked(
-                    "of %d voters %d are healthy, and %d must be to add one"
-                            .formatted(now.voters(), now.healthy(), next.needed()),
-                    "repair the unhealthy members first (see status)");
+    private StepState judgeVotes(ClusterState state) {
+        QuorumPolicy.Decision join = QuorumPolicy.mayJoin(state, newcomer.learns());
+        if (!join.allowed()) {
+            return join.refusal();
         }
-        Quorum then = new Quorum(now.voters() + 1, now.voters() + 1);
-        String why = "voters now: %d of %d healthy, %d needed; with it %d, %d needed, %d may fail"
-                .formatted(
-                        now.healthy(),
-                        now.voters(),
-                        now.needed(),
-                        then.voters(),
-                        then.needed(),
-                        then.toleranceAtBest());
+        Quorum then = state.votes().afterPromoting();
+        String why = "now %s; with it %s, %d may fail"
+                .formatted(QuorumPolicy.counted(state.votes()), QuorumPolicy.counted(then), then.tolerance());
         return StepState.needed(why, List.of(command()));
     }
 

@@ -12,6 +12,7 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,8 +38,13 @@ public record CheckStoppedData(List<Node> nodes, RunningCluster cluster) impleme
 
     @Override
     public StepState inspect() throws InterruptedException {
+        return inspect(RunningCluster.LONGEST_LOOK);
+    }
+
+    /** @param deadline for the members to answer; a cluster that takes longer counts as not running */
+    StepState inspect(Duration deadline) throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            if (!(ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state)
+            if (!(ClusterProbe.look(client, deadline) instanceof ClusterState state)
                     || !state.quorum()
                     || state.leader().filter(MemberState::healthy).isEmpty()) {
                 return StepState.done();

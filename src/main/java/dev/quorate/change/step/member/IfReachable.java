@@ -4,14 +4,14 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.step.host.ReachHost;
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** A step on a host that may be gone for good. It is skipped if the host is unreachable, since no later step depends on it. */
-public final class IfReachable implements Step {
+public final class IfReachable implements ForwardingStep {
 
     private final Reach reach;
     private final Step step;
@@ -56,27 +56,17 @@ public final class IfReachable implements Step {
     }
 
     @Override
-    public String title() {
-        return step.title();
+    public Step wrapped() {
+        return step;
     }
 
     @Override
-    public String target() {
-        return step.target();
+    public int turn() throws InterruptedException {
+        return reach.present() ? step.turn() : 0;
     }
 
     @Override
     public StepState inspect() throws InterruptedException {
         return reach.present() ? step.inspect() : StepState.done("left out: " + reach.host.name() + " does not answer");
-    }
-
-    @Override
-    public void apply() throws InterruptedException {
-        step.apply();
-    }
-
-    @Override
-    public List<String> notes() {
-        return step.notes();
     }
 }

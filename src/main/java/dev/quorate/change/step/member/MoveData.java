@@ -3,8 +3,7 @@ package dev.quorate.change.step.member;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
@@ -71,6 +70,11 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
                     "its data does not fit into %s: %s".formatted(node.dataDirectory(), found),
                     "free disk space there, or choose another data-directory");
         }
+        if (stop().inspect() instanceof StepState.Blocked(String reason, String remedy)) {
+            return StepState.blocked(
+                    "its data has to move, but " + reason,
+                    remedy + "; or add --allow-outage where clients may wait until it is back");
+        }
         return StepState.needed(
                 "its data is in " + former.dataDirectory(),
                 List.of("stop " + node.service(), "move " + former.data() + " to " + node.data()));
@@ -94,28 +98,23 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
     @Override
     public void apply() throws InterruptedException {
         if (former.status().alive()) {
-            prepareStop();
+            moveLeader();
         }
         // also if it has ended: systemd may be about to start it again, while its data is moved
-        former.host().services().stop(former.service());
+        stop().apply();
         if (former.hasUnit()) {
             former.host().run(DISABLE.changes(former.service())).orThrow();
         }
         node.host().run(moving()).orThrow();
     }
 
-    /** Makes sure that the others have a quorum, and moves the leadership to one of them. */
-    private void prepareStop() throws InterruptedException {
+    private StopMember stop() {
+        return outage ? StopMember.regardlessOfQuorum(former) : StopMember.keepingQuorum(former, cluster);
+    }
+
+    private void moveLeader() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
             ClusterState state = RunningCluster.look(client);
-            if (!outage && !state.votes().afterStopping().present()) {
-                throw OperatorException.of(
-                        ExitCode.ERROR,
-                        "without it there is no quorum: only %d of %d voters are healthy"
-                                .formatted(
-                                        state.votes().healthy(), state.votes().voters()),
-                        "repair the other members first, status shows them");
-            }
             MoveLeader.handOver(client, state, node.nameIn(state));
         }
     }
@@ -125,7 +124,7 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
     }
 
     private Path original() {
-        return former.data().resolveSibling("member.parked-" + mark);
+        return new MemberStorage(former.data(), false, mark).parked();
     }
 
     @Override

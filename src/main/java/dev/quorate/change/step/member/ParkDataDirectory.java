@@ -35,7 +35,7 @@ public record ParkDataDirectory(Node node, String mark) implements Step {
                 .flatMap(directory -> new Parking(node, mark).changes(directory).stream())
                 .toList();
         if (!node.status().inactive()) {
-            return StepState.unknownUntil("stop member", changes);
+            return StepState.unknownUntil(StopMember.TITLE, changes);
         }
         return StepState.needed("has data", changes);
     }

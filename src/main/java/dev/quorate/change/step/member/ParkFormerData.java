@@ -52,7 +52,7 @@ public record ParkFormerData(JoiningMember newcomer, RunningCluster cluster, Str
 
     @Override
     public void apply() throws InterruptedException {
-        new StopMember(newcomer.node()).apply();
+        StopMember.afterRemoval(newcomer.node(), cluster).apply();
         data().apply();
     }
 

@@ -43,7 +43,7 @@ public record ParkLeftovers(Node node, String token, String mark) implements Ste
 
     @Override
     public void apply() throws InterruptedException {
-        node.host().services().stop(node.service());
+        StopMember.regardlessOfQuorum(node).apply();
         new Parking(node, mark).move(node.dataDirectory());
     }
 

@@ -28,7 +28,7 @@ public record PurgeData(Node node) implements Step {
             return StepState.done("no data");
         }
         if (!node.status().inactive()) {
-            return StepState.unknownUntil("stop member", changes);
+            return StepState.unknownUntil(StopMember.TITLE, changes);
         }
         return StepState.needed("has data", changes);
     }

@@ -1,19 +1,13 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.adapter.etcd.Quorum;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Removes a member from a running cluster, unless the remaining members would have no quorum.
@@ -23,9 +17,11 @@ import java.util.stream.Collectors;
  */
 public record RemoveMember(JoiningMember leaving, RunningCluster cluster) implements Step {
 
+    public static final String TITLE = "remove member";
+
     @Override
     public String title() {
-        return "remove member";
+        return TITLE;
     }
 
     @Override
@@ -34,7 +30,7 @@ public record RemoveMember(JoiningMember leaving, RunningCluster cluster) implem
     }
 
     @Override
-    public StepState inspect() {
+    public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
             List<Member> members = RunningCluster.members(client);
             Optional<Member> found = leaving.among(members);
@@ -43,39 +39,11 @@ public record RemoveMember(JoiningMember leaving, RunningCluster cluster) implem
                         .map(MemberConflict::blocked)
                         .orElse(StepState.done("it is not a member"));
             }
-            Set<Long> voters = members.stream()
-                    .filter(each -> !each.learner() && !each.equals(found.get()))
-                    .map(Member::id)
-                    .collect(Collectors.toSet());
-            Quorum votes = new Quorum(voters.size(), answering(client, voters));
-            if (!votes.present()) {
-                return StepState.blocked(
-                        "of the %d members left %d answer, and %d are needed"
-                                .formatted(votes.voters(), votes.healthy(), votes.needed()),
-                        "repair one of the others first");
-            }
-            return StepState.needed(
-                    votes.voters() == 1
-                            ? "one member will be left"
-                            : "%d members will be left, %d of them answer".formatted(votes.voters(), votes.healthy()),
-                    List.of("member remove " + leaving.name()));
-        }
-    }
-
-    private static int answering(EtcdClient client, Set<Long> voters) {
-        return (int) client.endpoints().stream()
-                .flatMap(endpoint -> memberAt(client, endpoint).stream())
-                .filter(voters::contains)
-                .distinct()
-                .count();
-    }
-
-    private static Optional<Long> memberAt(EtcdClient client, Endpoint endpoint) {
-        try {
-            EndpointStatus status = client.maintenance().status(endpoint);
-            return Optional.of(status.header().memberId());
-        } catch (OperatorException e) {
-            return Optional.empty();
+            QuorumPolicy.Decision leave = QuorumPolicy.mayLeave(
+                    cluster.afterElection(client), found.get().id());
+            return leave.allowed()
+                    ? StepState.needed("afterwards " + leave.counted(), List.of("member remove " + leaving.name()))
+                    : leave.refusal();
         }
     }
 

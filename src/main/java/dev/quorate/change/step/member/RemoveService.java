@@ -26,7 +26,7 @@ public record RemoveService(Host host, ServiceSpec service) implements Step {
             return StepState.done("no " + service.file());
         }
         if (!host.services().status(service.unit()).inactive()) {
-            return StepState.unknownUntil("stop member", removal());
+            return StepState.unknownUntil(StopMember.TITLE, removal());
         }
         return StepState.needed(service.file() + " is there", removal());
     }

@@ -1,7 +1,6 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -38,6 +37,7 @@ public final class RestartMember extends InformedStep<StepState> {
     private final RunningCluster cluster;
     private final ExpectedVotes expected;
     private final RestartRules rules;
+    private final StartMember starting;
 
     /** @param expected the votes that earlier steps of the plan will add */
     public RestartMember(
@@ -47,6 +47,7 @@ public final class RestartMember extends InformedStep<StepState> {
         this.cluster = cluster;
         this.expected = expected;
         this.rules = rules;
+        this.starting = new StartMember(node, cluster);
     }
 
     @Override
@@ -57,6 +58,11 @@ public final class RestartMember extends InformedStep<StepState> {
     @Override
     public String target() {
         return node.name();
+    }
+
+    @Override
+    public boolean isPausePoint() {
+        return true;
     }
 
     @Override
@@ -77,7 +83,11 @@ public final class RestartMember extends InformedStep<StepState> {
             return cause;
         }
         if (!alive()) {
-            return new StartMember(node).inspect();
+            return starting.inspect();
+        }
+        Optional<StepState.Blocked> withoutLog = StartMember.withoutLog(node);
+        if (withoutLog.isPresent()) {
+            return withoutLog.get();
         }
         Optional<ClusterState> state = look();
         return state.isPresent()
@@ -137,28 +147,13 @@ public final class RestartMember extends InformedStep<StepState> {
         if (!self.get().votes() || !self.get().healthy()) {
             return StepState.needed(why, changes);
         }
-        Quorum meanwhile = state.votes().afterStopping();
-        if (!meanwhile.present() && !rules.outage()) {
+        QuorumPolicy.Decision stop = QuorumPolicy.mayStop(state, self.get().name());
+        if (!stop.allowed() && !rules.outage()) {
             return expected.next(state)
-                    .map(step -> StepState.waiting("%s (now %s)".formatted(why, counted(meanwhile)), step))
-                    .orElseGet(() -> blocked(meanwhile, why));
+                    .map(step -> StepState.waiting("%s (now %s)".formatted(why, stop.counted()), step))
+                    .orElseGet(() -> stop.refusalOfOutage(why));
         }
-        return StepState.needed("%s (meanwhile %s)".formatted(why, counted(meanwhile)), changes);
-    }
-
-    private static String counted(Quorum meanwhile) {
-        return "%d of %d voters, %d needed".formatted(meanwhile.healthy(), meanwhile.voters(), meanwhile.needed());
-    }
-
-    private static StepState blocked(Quorum meanwhile, String why) {
-        boolean hopeless = meanwhile.toleranceAtBest() == 0;
-        return StepState.blocked(
-                "%s, but without it there is no quorum: %d of %d voters would be healthy, and %d are needed"
-                        .formatted(why, meanwhile.healthy(), meanwhile.voters(), meanwhile.needed()),
-                (hopeless
-                                ? "use a cluster of at least three members"
-                                : "repair the other members first, status shows them")
-                        + "; or add --allow-outage where clients may wait until it is back");
+        return StepState.needed("%s (meanwhile %s)".formatted(why, stop.counted()), changes);
     }
 
     private Optional<MemberState> self(ClusterState state) {
@@ -203,7 +198,7 @@ public final class RestartMember extends InformedStep<StepState> {
 
     /** Starts the member. Does not wait for it if so many are down that others must be started before it can take part. */
     private void start() throws InterruptedException {
-        new StartMember(node).apply();
+        starting.apply();
         try (EtcdClient client = cluster.connect()) {
             if (ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
                     && state.votes().missing() <= 1) {

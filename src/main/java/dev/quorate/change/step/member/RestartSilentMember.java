@@ -46,9 +46,12 @@ public final class RestartSilentMember implements Step {
         if (restarted || node.state() != ServiceStatus.State.RUNNING || answers()) {
             return StepState.done();
         }
-        return cause.look() instanceof StepState.Needed needed
-                ? StepState.needed(needed.why(), List.of("restart " + node.service()))
-                : StepState.done();
+        if (!(cause.look() instanceof StepState.Needed needed)) {
+            return StepState.done();
+        }
+        return StartMember.withoutLog(node)
+                .map(StepState.class::cast)
+                .orElseGet(() -> StepState.needed(needed.why(), List.of("restart " + node.service())));
     }
 
     private boolean answers() {

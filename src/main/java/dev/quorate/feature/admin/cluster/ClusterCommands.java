@@ -8,6 +8,7 @@ import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.journal.ChangeOrder;
 import dev.quorate.change.journal.RollingFlags;
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.runner.RollingChange;
@@ -52,18 +53,15 @@ public final class ClusterCommands implements CommandGroup {
     private final Supplier<OperationRunner> operations;
     private final Supplier<Passphrases> passphrases;
     private final Supplier<ClusterContexts> contexts;
+    private final SnapshotTaker snapshots;
     private final CommandSpec.Handler status;
 
-    public ClusterCommands(
-            ClusterChoice choice,
-            Supplier<OperationRunner> operations,
-            Supplier<Passphrases> passphrases,
-            Supplier<ClusterContexts> contexts,
-            CommandSpec.Handler status) {
-        this.choice = choice;
-        this.operations = operations;
-        this.passphrases = passphrases;
-        this.contexts = contexts;
+    public ClusterCommands(MemberChanges changes, CommandSpec.Handler status) {
+        this.choice = changes.choice();
+        this.operations = changes.operations();
+        this.passphrases = changes.passphrases();
+        this.contexts = changes.contexts();
+        this.snapshots = changes.snapshots();
         this.status = status;
     }
 
@@ -205,6 +203,7 @@ public final class ClusterCommands implements CommandGroup {
                 cluster.spec(),
                 line.get(MEMBER).map(cluster::member),
                 line.get(PURGE),
+                snapshots,
                 name -> contexts.get().forget(name));
         down.requireOthers(line.get(LAST));
         operations.get().run(line, cluster, down);

@@ -3,13 +3,13 @@ package dev.quorate.feature.admin.cluster;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.stages.LeaveStages;
 import dev.quorate.change.stages.RemovalStages;
 import dev.quorate.change.step.host.KeepRecord;
-import dev.quorate.change.step.member.RemoveMember;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.Obstacles;
@@ -31,14 +31,16 @@ import java.util.stream.Stream;
  *
  * @param member empty for the whole cluster
  * @param purge whether to delete the data instead of moving it aside
+ * @param snapshots saves the data before a single member leaves
  * @param gone receives the name of the cluster once all of it is removed
  */
-record ClusterDown(ClusterSpec spec, Optional<NodeSpec> member, boolean purge, Consumer<String> gone)
+record ClusterDown(
+        ClusterSpec spec, Optional<NodeSpec> member, boolean purge, SnapshotTaker snapshots, Consumer<String> gone)
         implements ClusterOperation {
 
     /** Runs nothing after the removal. */
-    ClusterDown(ClusterSpec spec, Optional<NodeSpec> member, boolean purge) {
-        this(spec, member, purge, _ -> {});
+    ClusterDown(ClusterSpec spec, Optional<NodeSpec> member, boolean purge, SnapshotTaker snapshots) {
+        this(spec, member, purge, snapshots, _ -> {});
     }
 
     /**
@@ -66,8 +68,7 @@ record ClusterDown(ClusterSpec spec, Optional<NodeSpec> member, boolean purge, C
         List<NodeLayout> leaving = cluster.reached();
         boolean allReached = leaving.size() == hosts(spec).size();
         return Stage.sequence(
-                List.of(removeFromCluster(cluster)),
-                new RemovalStages(cluster, leaving, purge).stages(),
+                removal(cluster),
                 List.of(
                         Stage.of(cluster.remember(staying(cluster))).onlyIf(allReached),
                         deleteRecords(cluster).onlyIf(allReached && member.isEmpty())));
@@ -82,14 +83,13 @@ record ClusterDown(ClusterSpec spec, Optional<NodeSpec> member, boolean purge, C
                 records, file -> new KeepRecord(cluster.tools().here(), "delete record", file, Optional.empty()));
     }
 
-    /** A single member is removed from the membership first, if other members stay. */
-    private Stage removeFromCluster(OperationContext cluster) {
+    /** A single member leaves the cluster first, if other members stay. */
+    private List<Stage> removal(OperationContext cluster) {
         List<NodeLayout> others = staying(cluster.all());
-        return member.isEmpty() || others.isEmpty()
-                ? Stage.NONE
-                : Stage.oneByOne(
-                        cluster.reached(),
-                        layout -> new RemoveMember(new JoiningMember(layout.node()), cluster.etcd(others)));
+        if (member.isEmpty() || others.isEmpty() || cluster.reached().isEmpty()) {
+            return new RemovalStages(cluster, cluster.reached(), purge).stages();
+        }
+        return new LeaveStages(cluster, cluster.reached().getFirst(), others, snapshots).clearingTheHost(purge);
     }
 
     private List<NodeLayout> staying(List<NodeLayout> members) {

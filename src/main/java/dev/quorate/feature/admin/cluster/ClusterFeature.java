@@ -38,8 +38,7 @@ public record ClusterFeature(
     public List<CommandGroup> commands() {
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
         MemberChanges changes = shared.memberChanges(snapshots);
-        ClusterCommands clusters =
-                new ClusterCommands(choice, shared::operations, shared::passphrases, shared::clusterContexts, status);
+        ClusterCommands clusters = new ClusterCommands(changes, status);
         return List.of(
                 new ClusterFileCommands(shared.home(), shared.sessions(), new SystemResolver(NAME_SERVER_PATIENCE)),
                 new ClusterExchangeCommands(

@@ -76,9 +76,9 @@ final class ClusterHelp {
     static final String DOWN = """
         Shows the plan and asks for the name of the cluster or member, then stops the members and removes their \
         units, programs, files and the user that 'cluster up' created. The data is moved aside to a directory that \
-        the plan shows and only root can read; --purge deletes it instead. A single member is first removed from the \
-        cluster. The hosts can be used again. Hosts that cannot be reached are left out; run it again when they are \
-        back.\
+        the plan shows and only root can read; --purge deletes it instead. A single member first leaves the \
+        cluster, after a snapshot was saved. The hosts can be used again. Hosts that cannot be reached are left out; \
+        run it again when they are back.\
         """;
 
     static final String DRIFT = """

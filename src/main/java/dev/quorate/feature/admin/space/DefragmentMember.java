@@ -7,11 +7,11 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.step.member.MoveLeader;
+import dev.quorate.change.step.member.QuorumPolicy;
 import dev.quorate.change.step.member.RollingGate;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
@@ -121,17 +121,9 @@ final class DefragmentMember implements Step {
     }
 
     private Optional<StepState> obstacle(ClusterState state, MemberState self) {
-        Quorum votes = state.votes();
-        boolean alone = votes.voters() == 1;
-        if (self.votes() && self.healthy() && !alone && !policy.outage()) {
-            Quorum meanwhile = votes.afterStopping();
-            if (!meanwhile.present()) {
-                return Optional.of(
-                        StepState.blocked(
-                                "it does not respond while it is defragmented, and then there is no quorum: %d of %d voters would be healthy, and %d are needed"
-                                        .formatted(meanwhile.healthy(), meanwhile.voters(), meanwhile.needed()),
-                                "repair the other members first, status shows them; or add --allow-outage where clients can wait"));
-            }
+        QuorumPolicy.Decision stop = QuorumPolicy.mayStop(state, member);
+        if (!stop.allowed() && state.votes().voters() > 1 && !policy.outage()) {
+            return Optional.of(stop.refusalOfOutage("it does not respond while it is defragmented"));
         }
         Optional<Advisory> corrupting = advisories(self).stream()
                 .filter(advisory -> advisory.severity() == Advisory.Severity.NEVER_RUN)

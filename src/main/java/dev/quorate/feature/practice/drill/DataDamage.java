@@ -46,7 +46,7 @@ enum DataDamage implements Disaster {
             // After a crash the value may be only in the log.
             case DATABASE ->
                 List.of(
-                        drill.onVictims(member -> new StopMember(member.node())),
+                        drill.onVictims(member -> StopMember.regardlessOfQuorum(member.node())),
                         damage,
                         drill.startVictims(),
                         drill.awaitHealthy());

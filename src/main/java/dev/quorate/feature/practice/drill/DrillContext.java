@@ -3,13 +3,13 @@ package dev.quorate.feature.practice.drill;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.Services;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.member.QuorumPolicy;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -99,7 +99,7 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
                 "start member",
                 layout.member().name(),
                 "start etcd",
-                () -> DrillStep.run(new StartMember(layout.node()))));
+                () -> DrillStep.run(new StartMember(layout.node(), cluster.etcd()))));
     }
 
     /** @throws OperatorException if the cluster serves, but would not while {@code node} is stopped */
@@ -107,13 +107,8 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
         try (EtcdClient client = cluster.etcd().connect()) {
             if (ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
                     && state.quorum()
-                    && state.votes().tolerance() == 0
-                    && state.members().stream()
-                            .anyMatch(member -> member.name().equals(node.name()) && member.healthy())) {
-                throw OperatorException.of(
-                        ExitCode.ERROR,
-                        "restarting " + node.name() + " would cost the quorum",
-                        "repair the other members first");
+                    && !QuorumPolicy.mayStop(state, node.name()).allowed()) {
+                throw QuorumPolicy.mayStop(state, node.name()).refusal().failure();
             }
         }
     }

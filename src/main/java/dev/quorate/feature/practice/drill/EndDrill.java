@@ -52,7 +52,7 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
                 List.of(Stage.parallel(drill.cluster().current(), DrillRules::checkInPlace)),
                 disaster.undo(drill),
                 List.of(
-                        Stage.parallel(OperationContext.nodes(drill.cluster().current()), EndDrill::start),
+                        Stage.parallel(OperationContext.nodes(drill.cluster().current()), node -> start(drill, node)),
                         drill.awaitHealthy(),
                         disaster.alarm().map(type -> disarm(drill, type)).orElse(Stage.NONE),
                         drill.calling("delete keys", prefix, client -> DrillKeys.delete(client, prefix))),
@@ -60,13 +60,13 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
     }
 
     /** Unlike {@link StartMember}, this is not refused in a dry run, in which the data is still moved aside. */
-    private static Step start(Node node) {
+    private static Step start(DrillContext drill, Node node) {
         return new DrillStep(
                 "start member",
                 node.name(),
                 "is stopped",
                 () -> node.state() != ServiceStatus.State.RUNNING,
-                () -> DrillStep.run(new StartMember(node)));
+                () -> DrillStep.run(new StartMember(node, drill.cluster().etcd())));
     }
 
     private static Stage disarm(DrillContext drill, Alarm.Type type) {

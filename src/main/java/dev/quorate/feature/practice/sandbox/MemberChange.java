@@ -1,6 +1,7 @@
 package dev.quorate.feature.practice.sandbox;
 
 import dev.quorate.change.node.Node;
+import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterUp;
@@ -11,7 +12,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Starts, stops or disturbs members of the sandbox. This needs no confirmation, because the sandbox is for practice.
@@ -19,7 +20,8 @@ import java.util.function.Function;
  * @param name the command
  * @param members to change, all at the same time
  */
-record MemberChange(String name, List<NodeSpec> members, Function<Node, Step> change) implements ClusterOperation {
+record MemberChange(String name, List<NodeSpec> members, BiFunction<Node, RunningCluster, Step> change)
+        implements ClusterOperation {
 
     MemberChange {
         members = List.copyOf(members);
@@ -32,7 +34,8 @@ record MemberChange(String name, List<NodeSpec> members, Function<Node, Step> ch
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
-        return List.of(Stage.parallel(OperationContext.nodes(cluster.reached()), change));
+        return List.of(
+                Stage.parallel(OperationContext.nodes(cluster.reached()), node -> change.apply(node, cluster.etcd())));
     }
 
     @Override

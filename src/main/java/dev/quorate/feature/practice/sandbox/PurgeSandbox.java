@@ -25,7 +25,7 @@ record PurgeSandbox(Runnable forget) implements ClusterOperation {
     @Override
     public List<Stage> plan(OperationContext cluster) {
         return List.of(
-                Stage.parallel(OperationContext.nodes(cluster.reached()), StopMember::new),
+                Stage.parallel(OperationContext.nodes(cluster.reached()), StopMember::regardlessOfQuorum),
                 Stage.of(new DeleteSandbox(cluster.tools().here(), cluster.home())));
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.feature.practice.sandbox;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.Node;
+import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.EtcdVersionFlag;
 import dev.quorate.change.runner.OperationRunner;
@@ -25,7 +26,7 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.ClusterContexts;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** The commands {@code sandbox …} for the practice cluster. All commands for clusters work on it too. */
@@ -66,7 +67,11 @@ public final class SandboxCommands implements CommandGroup {
                         .example("sandbox status")
                         .runs(this::status),
                 member("start", "Starts a member", Effect.WRITES, StartMember::new),
-                member("stop", "Stops a member cleanly (SIGTERM)", Effect.DISRUPTS, StopMember::new),
+                member(
+                        "stop",
+                        "Stops a member cleanly (SIGTERM)",
+                        Effect.DISRUPTS,
+                        (node, _) -> StopMember.regardlessOfQuorum(node)),
                 disturbance("kill", "Kills a member (SIGKILL), like a crash", Disturbance.KILL),
                 disturbance("pause", "Pauses a member (SIGSTOP): it runs but does not respond", Disturbance.PAUSE),
                 disturbance("resume", "Resumes a paused member", Disturbance.RESUME));
@@ -81,10 +86,11 @@ public final class SandboxCommands implements CommandGroup {
     }
 
     private CommandSpec disturbance(String word, String summary, Disturbance disturbance) {
-        return member(word, summary, Effect.DISRUPTS, node -> new DisturbMember(node, disturbance));
+        return member(word, summary, Effect.DISRUPTS, (node, _) -> new DisturbMember(node, disturbance));
     }
 
-    private CommandSpec member(String word, String summary, Effect effect, Function<Node, Step> change) {
+    private CommandSpec member(
+            String word, String summary, Effect effect, BiFunction<Node, RunningCluster, Step> change) {
         return command(word, summary, effect)
                 .example("sandbox " + word + " etcd2")
                 .arguments(MEMBER)
@@ -113,7 +119,13 @@ public final class SandboxCommands implements CommandGroup {
     private void down(Invocation line) throws Exception {
         KnownCluster cluster = sandbox.get().required();
         if (!line.get(PURGE)) {
-            run(line, cluster, new MemberChange("sandbox down", cluster.spec().members(), StopMember::new));
+            run(
+                    line,
+                    cluster,
+                    new MemberChange(
+                            "sandbox down",
+                            cluster.spec().members(),
+                            (node, _) -> StopMember.regardlessOfQuorum(node)));
             return;
         }
         run(line, cluster, new PurgeSandbox(() -> contexts.get().forget(Sandbox.NAME)));

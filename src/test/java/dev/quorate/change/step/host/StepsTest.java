@@ -248,7 +248,7 @@ class StepsTest {
 
     @Test
     void startsWhatIsStoppedAndLetsGoOnWhatIsPaused() throws Exception {
-        Step step = new StartMember(node());
+        Step step = StartMember.withNewData(node());
 
         assertThat(step.inspect()).isEqualTo(StepState.needed("is stopped"));
         step.apply();
@@ -263,18 +263,18 @@ class StepsTest {
     void neverStartsAMemberWhoseDataIsLost() throws Exception {
         host.withService("etcd", State.DEAD);
 
-        assertThat(new StartMember(joined()).inspect())
+        assertThat(StartMember.withNewData(joined()).inspect())
                 .isEqualTo(StepState.blocked(
                         "the cluster needs the data of etcd1, but there is none in /var/lib/etcd",
                         "run recover to see how to rebuild it"));
         host.withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY);
-        assertThat(new StartMember(joined()).inspect()).isEqualTo(StepState.needed("has died"));
+        assertThat(StartMember.withNewData(joined()).inspect()).isEqualTo(StepState.needed("has died"));
     }
 
     @Test
     void stopsWhatIsAlive() throws Exception {
         host.withService("etcd", State.PAUSED);
-        Step step = new StopMember(node());
+        Step step = StopMember.regardlessOfQuorum(node());
 
         assertThat(step.inspect()).isEqualTo(StepState.needed("is paused"));
         step.apply();
@@ -287,7 +287,8 @@ class StepsTest {
                 .withDirectory(DATA, FileAccess.PRIVATE_DIRECTORY)
                 .withPendingRestart("etcd");
 
-        assertThat(new StopMember(node()).inspect()).isEqualTo(StepState.needed("systemd is about to start it"));
+        assertThat(StopMember.regardlessOfQuorum(node()).inspect())
+                .isEqualTo(StepState.needed("systemd is about to start it"));
         assertThat(new ParkDataDirectory(node(), "now").inspect()).isInstanceOf(StepState.UnknownUntil.class);
         assertThat(new PurgeData(node()).inspect()).isInstanceOf(StepState.UnknownUntil.class);
     }
@@ -328,14 +329,14 @@ class StepsTest {
                 new CheckBinaries(node),
                 new PrepareDirectories(new ReadOnlyHost(host), List.of(directory(DATA))),
                 new WriteNodeConfig(node, Optional.of(node.configurationFile()), OtherForms.NONE),
-                new StartMember(node),
-                new StopMember(node),
+                StartMember.withNewData(node),
+                StopMember.regardlessOfQuorum(node),
                 new ParkDataDirectory(node, "now"))) {
             step.inspect();
         }
 
         assertThat(host.changes()).isEmpty();
-        assertThatThrownBy(() -> new StartMember(node).apply()).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> StartMember.withNewData(node).apply()).isInstanceOf(IllegalStateException.class);
     }
 
     private static NodeDirectory directory(Path path) {

@@ -38,7 +38,7 @@ class JoiningTest {
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.needed(
-                        "voters now: 3 of 3 healthy, 2 needed; with it 4, 3 needed, 1 may fail",
+                        "now 3 of 3 voters, 2 needed; with it 4 of 4 voters, 3 needed, 1 may fail",
                         List.of("member add etcd4 --peer-urls=https://10.0.0.4:2380 --learner")));
         step.apply();
 
@@ -80,8 +80,8 @@ class JoiningTest {
 
         assertThat(new AddMember(newcomer(3, 3), LivingMembers.living(twoOfThree)).inspect())
                 .isEqualTo(StepState.blocked(
-                        "of 3 voters 2 are healthy, and 3 must be to add one",
-                        "repair the unhealthy members first (see status)"));
+                        "to add it there is no quorum: 2 of 4 voters would be healthy, and 3 are needed",
+                        "repair the other members first, status shows them"));
     }
 
     @Test
@@ -136,7 +136,7 @@ class JoiningTest {
     @Test
     void aMemberThatEndsAtOnceIsReportedWithTheReasonFromItsLog() throws Exception {
         String reason = "etcd.service: Failed at step EXEC spawning /usr/bin/etcd: Permission denied";
-        Step step = new StartMember(newcomer(3, 5).node());
+        Step step = StartMember.withNewData(newcomer(3, 5).node());
 
         step.apply();
         host.withPendingRestart("etcd")
@@ -275,8 +275,7 @@ class JoiningTest {
         Step step = new RemoveMember(newcomer(3, 5), LivingMembers.living(cluster));
 
         assertThat(step.inspect())
-                .isEqualTo(
-                        StepState.needed("3 members will be left, 3 of them answer", List.of("member remove etcd4")));
+                .isEqualTo(StepState.needed("afterwards 3 of 3 voters, 2 needed", List.of("member remove etcd4")));
         step.apply();
 
         assertThat(cluster.changes()).containsExactly("remove 4");
@@ -295,7 +294,8 @@ class JoiningTest {
 
         assertThat(new RemoveMember(newcomer(3, 5), LivingMembers.living(two)).inspect())
                 .isEqualTo(StepState.blocked(
-                        "of the 2 members left 1 answer, and 2 are needed", "repair one of the others first"));
+                        "without it there is no quorum: 1 of 2 voters would be healthy, and 2 are needed",
+                        "repair the other members first, status shows them"));
     }
 
     @Test
@@ -324,8 +324,7 @@ class JoiningTest {
                 new RemoveMember(newcomer(3, 5), LivingMembers.living(electing).with(patience));
 
         assertThat(step.inspect())
-                .isEqualTo(
-                        StepState.needed("2 members will be left, 2 of them answer", List.of("member remove etcd4")));
+                .isEqualTo(StepState.needed("afterwards 2 of 2 voters, 2 needed", List.of("member remove etcd4")));
         step.apply();
 
         assertThat(electing.changes()).containsExactly("remove 4");

@@ -6,6 +6,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.plan.Obstacles;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.testing.LocalCluster;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class ClusterDownTest {
 
     @Test
     void saysHowAMemberLeavesWhoseHostIsGone() {
-        ClusterDown ofOne = new ClusterDown(SPEC, Optional.of(SPEC.members().getFirst()), false);
+        ClusterDown ofOne = new ClusterDown(SPEC, Optional.of(SPEC.members().getFirst()), false, LocalCluster::save);
 
         String name = SPEC.members().getFirst().name();
         assertThat(ofOne.explained(unseen()).failure().hint())
@@ -36,9 +37,10 @@ class ClusterDownTest {
         OperatorException unseen = unseen();
         OperatorException refused = OperatorException.of(Obstacles.REFUSED, "cannot stop", "wait");
 
-        assertThat(new ClusterDown(SPEC, Optional.empty(), false).explained(unseen))
+        assertThat(new ClusterDown(SPEC, Optional.empty(), false, LocalCluster::save).explained(unseen))
                 .isSameAs(unseen);
-        assertThat(new ClusterDown(SPEC, Optional.of(SPEC.members().getFirst()), false).explained(refused))
+        assertThat(new ClusterDown(SPEC, Optional.of(SPEC.members().getFirst()), false, LocalCluster::save)
+                        .explained(refused))
                 .isSameAs(refused);
     }
 

@@ -13,6 +13,7 @@ import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.model.spec.ConfigurationSpec.Ports;
 import dev.quorate.model.spec.FirewallSpec;
 import dev.quorate.model.spec.FirewallSpec.Kind;
+import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,7 +80,8 @@ class FirewallE2E {
                 .as("a stranger")
                 .containsOnly("22 open, 2379 held back, 2380 held back, 2381 held back");
         assertThat(peer.join()).as("a peer").containsOnly("22 open, 2379 open, 2380 open, 2381 held back");
-        operations.change(cluster, new ClusterDown(spec, Optional.empty(), false), PlanListener.NONE);
+        operations.change(
+                cluster, new ClusterDown(spec, Optional.empty(), false, LocalCluster::save), PlanListener.NONE);
         assertThat(hosts.run("etcd1", "sh", "-c", "ufw show added; firewall-cmd --list-rich-rules 2>/dev/null; true"))
                 .doesNotContain("2379")
                 .doesNotContain("2381")

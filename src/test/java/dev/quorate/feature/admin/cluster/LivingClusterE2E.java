@@ -23,6 +23,7 @@ import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
@@ -211,7 +212,7 @@ class LivingClusterE2E {
 
         build().change(
                         TestClusters.known(home, spec),
-                        new ClusterDown(spec, Optional.of(leaving), false),
+                        new ClusterDown(spec, Optional.of(leaving), false, LocalCluster::save),
                         PlanListener.NONE);
         assertThat(state(spec).votes().voters()).isEqualTo(3);
         Recorded run = up(spec);

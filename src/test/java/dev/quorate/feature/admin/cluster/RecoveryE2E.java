@@ -24,6 +24,7 @@ import dev.quorate.model.spec.ConfigurationSpec.By;
 import dev.quorate.model.spec.ConfigurationSpec.Listening;
 import dev.quorate.model.spec.ConfigurationSpec.Reach;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
 import java.util.List;
@@ -143,7 +144,7 @@ class RecoveryE2E {
 
         PlanReport done = build().change(
                         TestClusters.known(home, spec),
-                        new ClusterDown(spec, Optional.empty(), false),
+                        new ClusterDown(spec, Optional.empty(), false, LocalCluster::save),
                         PlanListener.NONE);
 
         assertThat(done.obstacles().none()).isTrue();
@@ -162,7 +163,7 @@ class RecoveryE2E {
         ClusterSpec spec = spec("7000");
         build().change(
                         TestClusters.known(home, spec),
-                        new ClusterDown(spec, spec.member(member), false),
+                        new ClusterDown(spec, spec.member(member), false, LocalCluster::save),
                         PlanListener.NONE);
     }
 

@@ -88,7 +88,8 @@ class MemberChangesE2E {
     void replacesAMemberWhoseDiskWasWiped() throws Exception {
         hosts.run("etcd5", "sh", "-c", "systemctl stop etcd; find /var/lib/etcd -mindepth 1 -delete");
 
-        assertThat(cluster.refused("cluster shrink etcd1 --yes")).contains("of the 2 members left 1 answer");
+        assertThat(cluster.refused("cluster shrink etcd1 --yes"))
+                .contains("1 of 2 voters would be healthy, and 2 are needed");
         change("member replace etcd2", 3);
     }
 

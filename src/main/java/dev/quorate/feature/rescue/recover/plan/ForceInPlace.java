@@ -57,7 +57,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                         nodes,
                         context.all().size())),
                 Stage.of(recovery.recordInPlace(context, survivor.name()).keep("record recovery", context)),
-                Stage.parallel(nodes, StopMember::new),
+                Stage.parallel(nodes, StopMember::regardlessOfQuorum),
                 Stage.of(new ForceMember(
                         member.node(), context.timestamp(), context.tools().patience())),
                 Stage.of(context.remember(List.of(survivor.name()))),

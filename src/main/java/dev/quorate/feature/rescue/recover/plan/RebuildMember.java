@@ -55,8 +55,8 @@ record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
         return List.of(
                 Stage.of(new CheckMajority(member(), others)),
                 Stage.of(new MoveLeader(member(), others)),
-                Stage.of(new StopMember(
-                        cluster.layout(replacement.member(), State.NEW).node())),
+                Stage.of(StopMember.keepingQuorum(
+                        cluster.layout(replacement.member(), State.NEW).node(), others)),
                 Stage.of(new DisarmCorruptAlarm(others)));
     }
 

@@ -68,7 +68,7 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
     public List<Stage> plan(OperationContext context) {
         return Stage.sequence(
                 List.of(
-                        Stage.parallel(context.current(), member -> new StartMember(member.node())),
+                        Stage.parallel(context.current(), member -> new StartMember(member.node(), context.etcd())),
                         Stage.of(context.awaitHealthy())),
                 new ClusterUp(recovery.options()).plan(context));
     }

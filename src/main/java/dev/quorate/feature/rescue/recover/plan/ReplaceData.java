@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.change.step.member.StopMember;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class ReplaceData implements Step {
             case RESTORED ->
                 data.node().status().inactive()
                         ? StepState.needed("the new data is ready", data.changes())
-                        : StepState.unknownUntil("stop member", data.changes());
+                        : StepState.unknownUntil(StopMember.TITLE, data.changes());
         };
     }
 

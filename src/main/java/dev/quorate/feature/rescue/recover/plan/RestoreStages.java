@@ -115,7 +115,7 @@ final class RestoreStages {
                 Stage.parallel(staged, data -> new RestoreData(data, record, snapshot, bump, tools)),
                 stopMembers(),
                 Stage.parallel(staged, ReplaceData::new),
-                Stage.parallel(staged, data -> afterwards(new StartMember(data.node()), List.of(data))),
+                Stage.parallel(staged, data -> afterwards(StartMember.withNewData(data.node()), List.of(data))),
                 Stage.of(afterwards(cluster.awaitHealthy(), staged)),
                 stages.rememberMembers(),
                 Stage.of(new VerifyNewCluster(cluster.etcd(), nodes)));
@@ -130,12 +130,7 @@ final class RestoreStages {
 
     /** {@code step}, which a dry run cannot inspect before the data of {@code members} has been replaced. */
     private static Step afterwards(Step step, List<StagedData> members) {
-        return new Deferred(
-                step.title(),
-                step.target(),
-                ReplaceData.TITLE,
-                List.of(),
-                () -> replaced(members) ? Optional.of(step) : Optional.empty());
+        return Deferred.until(step, ReplaceData.TITLE, () -> replaced(members));
     }
 
     private static boolean replaced(List<StagedData> members) throws InterruptedException {

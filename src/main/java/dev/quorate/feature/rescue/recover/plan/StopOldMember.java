@@ -33,6 +33,6 @@ record StopOldMember(StagedData data) implements Step {
     }
 
     private StopMember member() {
-        return new StopMember(data.node());
+        return StopMember.regardlessOfQuorum(data.node());
     }
 }

@@ -1,0 +1,82 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import java.util.List;
+
+/**
+ * Answers whether a member may stop, leave or join. A voter counts if it is {@link MemberState#healthy}; one that cannot be
+ * seen from here does not.
+ */
+public final class QuorumPolicy {
+
+    private static final String REPAIR = "repair the other members first, status shows them";
+
+    private QuorumPolicy() {}
+
+    /**
+     * An answer of the policy.
+     *
+     * @param votes as they are once the change is made
+     * @param cause names the change in a refusal: {@code without it}
+     */
+    public record Decision(boolean allowed, Quorum votes, String cause) {
+
+        /** {@code 2 of 3 voters, 2 needed}. */
+        public String counted() {
+            return QuorumPolicy.counted(votes);
+        }
+
+        /** Why the change is not allowed. */
+        public String reason() {
+            return "%s there is no quorum: %d of %d voters would be healthy, and %d are needed"
+                    .formatted(cause, votes.healthy(), votes.voters(), votes.needed());
+        }
+
+        public StepState.Blocked refusal() {
+            return new StepState.Blocked(reason(), REPAIR);
+        }
+
+        /** The refusal of a command that has {@code --allow-outage}. */
+        public StepState.Blocked refusalOfOutage(String why) {
+            String remedy = votes.toleranceAtBest() == 0 ? "use a cluster of at least three members" : REPAIR;
+            return new StepState.Blocked(
+                    why + ", but " + reason(),
+                    remedy + "; or add --allow-outage where clients may wait until it is back");
+        }
+    }
+
+    /** A member that has no vote now, or that is not in the cluster, may always stop. */
+    public static Decision mayStop(ClusterState state, String member) {
+        boolean costsVote =
+                state.members().stream().anyMatch(each -> each.name().equals(member) && each.votes() && each.healthy());
+        Quorum meanwhile = costsVote ? state.votes().afterStopping() : state.votes();
+        return new Decision(!costsVote || meanwhile.present(), meanwhile, "without it");
+    }
+
+    /** The members that stay need a quorum, and so does the cluster now: it has to agree to the removal. */
+    public static Decision mayLeave(ClusterState state, long id) {
+        List<MemberState> staying = state.members().stream()
+                .filter(each -> each.member().id() != id)
+                .toList();
+        Quorum now = state.votes();
+        Quorum after = new ClusterState(state.clusterId(), staying, state.decides()).votes();
+        if (after.present() && !state.quorum()) {
+            return new Decision(false, now, "to remove it");
+        }
+        return new Decision(after.present(), after, "without it");
+    }
+
+    /** A voter counts before it has started. A single member cannot get a second voter without that outage. */
+    public static Decision mayJoin(ClusterState state, boolean learner) {
+        Quorum now = state.votes();
+        Quorum meanwhile = learner ? now : now.afterAddingVoter();
+        return new Decision(now.present() && (meanwhile.present() || now.voters() == 1), meanwhile, "to add it");
+    }
+
+    public static String counted(Quorum votes) {
+        return "%d of %d voters, %d needed".formatted(votes.healthy(), votes.voters(), votes.needed());
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quorate.change.step.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.testing.FakeCluster;
+import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** The steps that stop, remove and start a member refuse by themselves, whatever plan they are in. */
+class MemberGuardsTest {
+
+    private static final Path DATA = Path.of("/var/lib/etcd");
+
+    private final FakeHost host = new FakeHost("etcd1").withService("etcd.service", State.RUNNING);
+    private final Node node = TestNode.on(host, DATA);
+    private final FakeCluster cluster = new FakeCluster("http://e1", "http://e2", "http://e3")
+            .member(1, "etcd1", "http://e1")
+            .member(2, "etcd2", "http://e2")
+            .member(3, "etcd3", "http://e3")
+            .answering("http://e1", 1, 2, 100)
+            .answering("http://e2", 2, 2, 100);
+    private final RunningCluster running = LivingMembers.living(cluster);
+
+    @Test
+    void doesNotStopAMemberWhoseVoteIsNeeded() throws Exception {
+        Step step = StopMember.keepingQuorum(node, running);
+
+        assertThat(step.inspect())
+                .isEqualTo(StepState.blocked(
+                        "without it there is no quorum: 1 of 3 voters would be healthy, and 2 are needed",
+                        "repair the other members first, status shows them"));
+        assertThatThrownBy(step::apply).hasMessageContaining("there is no quorum");
+        assertThat(host.changes()).isEmpty();
+    }
+
+    @Test
+    void doesNotTrustThatTheMemberWasRemoved() throws Exception {
+        Step step = StopMember.afterRemoval(node, running);
+
+        assertThat(step.inspect()).isEqualTo(StepState.waiting("is running", "remove member"));
+        assertThatThrownBy(step::apply).hasMessageContaining("there is no quorum");
+    }
+
+    @Test
+    void stopsAMemberThatHasNoVoteNow() throws Exception {
+        cluster.answering("http://e1", 1, 0, 100).answering("http://e3", 3, 2, 100);
+
+        StopMember.keepingQuorum(node, running).apply();
+
+        assertThat(host.changes()).containsExactly("stop etcd.service");
+    }
+
+    @Test
+    void aMemberThatAnswersWithoutALeaderIsNoVoteForARemoval() throws Exception {
+        cluster.answering("http://e3", 3, 0, 100);
+
+        assertThat(new RemoveMember(new JoiningMember(node), running).inspect())
+                .isEqualTo(StepState.blocked(
+                        "without it there is no quorum: 1 of 2 voters would be healthy, and 2 are needed",
+                        "repair the other members first, status shows them"));
+    }
+
+    @Test
+    void neverStartsAMemberThatHasADatabaseAndNoLog() throws Exception {
+        host.withService("etcd.service", State.STOPPED)
+                .withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY)
+                .withFile(DATA.resolve("member/snap/db"), "keys", FileAccess.PRIVATE)
+                .withFile(DATA.resolve("member/wal/0.tmp"), "", FileAccess.PRIVATE);
+        Step step = new StartMember(node, running);
+
+        assertThat(step.inspect())
+                .isEqualTo(StepState.blocked(
+                        "etcd1 has a database, but no write-ahead log in /var/lib/etcd/member/wal",
+                        "is the disk of the log mounted? If the log is lost, run recover to see how to keep the data"));
+        assertThatThrownBy(step::apply).hasMessageContaining("no write-ahead log");
+        assertThat(host.changes()).isEmpty();
+
+        host.withFile(DATA.resolve("member/wal/0-0.wal"), "log", FileAccess.PRIVATE);
+        assertThat(step.inspect()).isEqualTo(StepState.needed("is stopped"));
+    }
+}
