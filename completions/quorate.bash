@@ -8,8 +8,8 @@ _quorate_at() { # what may stand at a place among the command words
     '')
         words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status doctor top endpoint alarm downgrade check make-mirror snapshot recover runbook tree defrag space pki host on audit sandbox drill history help options version clear jobs fg stop completion wait assert record every explain export-as run exit)
         also=(compact)
-        flags=(--command --set --keep-going --echo --version)
-        kinds=('--command=' '-c=' '--set=')
+        flags=(--command --set --keep-going --echo --syntax --version)
+        kinds=('--command=' '-c=' '--set=' '--syntax=')
         ;;
     connect)
         flags=(--save)
@@ -718,8 +718,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=:etcdctl bash ansible' '*=live')
         ;;
     run)
-        flags=(--set --keep-going --echo --step --from)
-        kinds=('--set=' '--from=' '1=file')
+        flags=(--set --keep-going --echo --step --from --syntax)
+        kinds=('--set=' '--from=' '--syntax=' '1=file')
         ;;
     exit)
         kinds=('1=')

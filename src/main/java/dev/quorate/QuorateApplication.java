@@ -6,6 +6,7 @@ import dev.quorate.console.completion.script.CompletionCommands;
 import dev.quorate.console.help.VersionCommands;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.ParsedLine;
+import dev.quorate.console.line.ScriptFlags;
 import dev.quorate.console.line.ScriptVariables;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.line.StartOptions;
@@ -150,7 +151,8 @@ public final class QuorateApplication {
         Sessions sessions = shared.sessions();
         if (start.get(StartOptions.LINES).isPresent() || !launch.inputIsTerminal()) {
             sessions.change(shared.resolver().overlay(sessions.standing(), start.settings()));
-            return console.scriptRunner().run(script(start), ScriptRunner.Options.of(start), streams());
+            return ScriptFlags.syntax(start)
+                    .during(() -> console.scriptRunner().run(script(start), ScriptRunner.Options.of(start), streams()));
         }
         StartOptions.requireNoneOfScripts(start);
         sessions.change(shared.resolver().forConsole(start.settings()));
@@ -158,7 +160,7 @@ public final class QuorateApplication {
     }
 
     private Script script(ParsedLine start) {
-        ScriptReader reader = console.scriptReader();
+        ScriptReader reader = console.scriptReader().in(ScriptFlags.syntax(start));
         ScriptVariables variables = StartOptions.variables(start, launch.environment());
         Streams.Talk error = launch.streams().error();
         return start.get(StartOptions.LINES)

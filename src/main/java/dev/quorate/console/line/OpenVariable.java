@@ -28,12 +28,13 @@ public record OpenVariable(String name, int start, Position position) {
 
     /** {@code text} with the {@code values} of its variables. */
     static String fill(String text, List<OpenVariable> variables, Map<String, String> values) {
-        var filled = new StringBuilder(text);
-        for (OpenVariable variable : variables.reversed()) {
-            int end = variable.start + placeholder(variable.name).length();
-            filled.replace(variable.start, end, values.getOrDefault(variable.name, ""));
+        var filled = new StringBuilder();
+        int copied = 0;
+        for (OpenVariable variable : variables) {
+            filled.append(text, copied, variable.start).append(values.getOrDefault(variable.name, ""));
+            copied = variable.start + placeholder(variable.name).length();
         }
-        return RawText.normal(filled.toString());
+        return RawText.normal(filled.append(text, copied, text.length()).toString());
     }
 
     /** {@code text} with the {@code values} of some of its variables. The others stay as they are written. */

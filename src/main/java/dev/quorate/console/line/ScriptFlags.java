@@ -31,7 +31,16 @@ public final class ScriptFlags {
             ValueTypes.INT32.named("line"),
             "starts with this line; before it, only let, on-error, use, set and the like run");
 
+    public static final Flag<Optional<ScriptSyntax>> SYNTAX = Flag.optional(
+            "syntax",
+            ValueType.of("1|2", ScriptSyntax::parse),
+            "1 reads an old script, in which > | & and $name are ordinary characters; 2 by default");
+
     private ScriptFlags() {}
+
+    public static ScriptSyntax syntax(Values line) {
+        return line.get(SYNTAX).orElseGet(ScriptSyntax::inherited);
+    }
 
     private static Entry<String, String> nameAndValue(String word) throws BadValueException {
         int equals = word.indexOf('=');

@@ -45,6 +45,7 @@ public final class LineChecker {
                     bound.command().words() + " cannot run in the background",
                     "run the script without &");
         }
+        PlainOperators.refuseAsRangeEnd(bound);
         for (Word command : line.forShell()) {
             checkForShell(command);
         }

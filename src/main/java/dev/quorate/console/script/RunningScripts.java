@@ -15,12 +15,20 @@ final class RunningScripts {
         void run() throws Exception;
     }
 
+    private static final int DEEPEST = 50;
+
     /** One stack for each thread: a line and the scripts it runs share a thread. */
     private final ThreadLocal<Deque<Path>> files = ThreadLocal.withInitial(ArrayDeque::new);
 
     /** Runs {@code work}, which runs the script {@code file}. */
     void with(Path file, Work work) throws Exception {
         refuseAgain(file);
+        if (files.get().size() == DEEPEST) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "cannot run " + file + ": scripts run each other " + DEEPEST + " deep at most",
+                    "run them one after the other from one script");
+        }
         files.get().push(real(file));
         try {
             work.run();
@@ -36,7 +44,8 @@ final class RunningScripts {
 
     /** @throws OperatorException if {@code file} is one of {@code running}, even under another name */
     static void refuseAgain(Path file, Collection<Path> running) {
-        if (running.stream().anyMatch(each -> real(each).equals(real(file)))) {
+        Path real = real(file);
+        if (running.stream().anyMatch(each -> real(each).equals(real))) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "script " + file + " would run itself without end",

@@ -54,7 +54,7 @@ final class ScriptChecker {
         }
         for (SourceText sample : samples(line, scope)) {
             try {
-                lines.check(sample);
+                PlainOperators.inValue(lines.check(sample)).ifPresent(warning -> faults.warn(file, warning));
             } catch (BindException e) {
                 faults.add(file, e.fault());
                 return;
@@ -68,7 +68,10 @@ final class ScriptChecker {
         List<Map<String, String>> samples = names.isEmpty() ? List.of() : scope.samples(names);
         return samples.isEmpty()
                 ? List.of(line)
-                : samples.stream().map(line::assuming).toList();
+                : samples.stream()
+                        .filter(values -> ScriptLimits.fitIntoLine(line.open(), values))
+                        .map(line::assuming)
+                        .toList();
     }
 
     private boolean isSet(String file, List<OpenVariable> variables, Scope scope) {

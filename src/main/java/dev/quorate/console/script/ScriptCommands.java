@@ -53,6 +53,13 @@ public final class ScriptCommands implements CommandGroup {
         with > FILE and to a shell command with | COMMAND; other shell operators (< & $( `)
         outside quotes are errors. Text for txn or put goes between <<END and a line END;
         <<'END' does not replace variables in it.
+
+        --syntax 1 reads a script from before these operators and statements: they are ordinary
+        characters, and only ${name} is replaced. It also applies to the scripts that this one runs.
+
+        Limits, with the included files: 32 MiB, 1,000,000 lines, 1,000 includes, and blocks and
+        includes nested 200 deep. Variables hold 64 MiB together, and add 16 MiB to one line.
+        Scripts run each other 50 deep.
         """;
 
     private final Supplier<ScriptReader> reader;
@@ -83,7 +90,8 @@ public final class ScriptCommands implements CommandGroup {
                                 ScriptFlags.KEEP_GOING,
                                 ScriptFlags.ECHO,
                                 ScriptFlags.STEP,
-                                ScriptFlags.FROM)
+                                ScriptFlags.FROM,
+                                ScriptFlags.SYNTAX)
                         .inScripts(line -> running.refuseAgain(line.get(SCRIPT)))
                         .explainedBy(line ->
                                 reader.get().outline(read(line)).commands().forEach(line::note))
@@ -102,14 +110,17 @@ public final class ScriptCommands implements CommandGroup {
     private void runScript(Invocation line) throws Exception {
         Streams streams = LineInvocation.streams(line);
         Script script = read(line);
-        int status = runner.get().run(script, ScriptRunner.Options.of(line), streams);
+        int status =
+                ScriptFlags.syntax(line).during(() -> runner.get().run(script, ScriptRunner.Options.of(line), streams));
         if (status != 0) {
             throw OperatorException.passingOn(status, script.name() + " ended with exit " + status);
         }
     }
 
     private Script read(Invocation line) {
-        Script whole = reader.get().readFile(line.get(SCRIPT), ScriptFlags.variables(line, environment), line::note);
+        Script whole = reader.get()
+                .in(ScriptFlags.syntax(line))
+                .readFile(line.get(SCRIPT), ScriptFlags.variables(line, environment), line::note);
         return line.get(ScriptFlags.FROM)
                 .map(number -> reader.get().startingFrom(number, whole, line::note))
                 .orElse(whole);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +20,7 @@ final class ScriptFaults {
 
     private final Map<String, List<Finding>> byFile = new LinkedHashMap<>();
     private final Map<String, Set<Integer>> unreadable = new LinkedHashMap<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
 
     /** Adds errors that make a line unreadable. Further errors of that line would only be their consequences. */
     void addUnreadable(String file, List<Finding> found) {
@@ -31,6 +33,16 @@ final class ScriptFaults {
         if (!makeUnreadable(file, fault.position().line())) {
             byFile.computeIfAbsent(file, _ -> new ArrayList<>()).add(fault);
         }
+    }
+
+    void warn(String file, Finding warning) {
+        if (warnings.size() < MOST_SHOWN) {
+            warnings.add("Warning: " + line(file, warning));
+        }
+    }
+
+    void showWarnings(Streams.Talk error) {
+        warnings.forEach(error::line);
     }
 
     /** Whether line {@code number} of {@code file} has errors that make it unreadable. */

@@ -4,9 +4,8 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Lexed;
-import dev.quorate.console.line.Lexer;
+import dev.quorate.console.line.ScriptSyntax;
 import dev.quorate.console.line.ScriptVariables;
-import dev.quorate.console.line.SourceText;
 import dev.quorate.console.line.Word;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.output.RawText;
@@ -15,20 +14,27 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Reads scripts. The whole text is read and checked, and all its errors are reported, before any line of it runs. */
 public final class ScriptReader {
 
     private static final String BYTE_ORDER_MARK = "\ufeff";
 
-    /** Limited because all lines are checked, and kept in memory, before the first one runs. */
-    private static final int MOST_LINES = 1_000_000;
-
     private final LineChecker lines;
+    private final ScriptSyntax syntax;
 
     public ScriptReader(LineChecker lines) {
+        this(lines, ScriptSyntax.CURRENT);
+    }
+
+    private ScriptReader(LineChecker lines, ScriptSyntax syntax) {
         this.lines = lines;
+        this.syntax = syntax;
+    }
+
+    /** A reader for scripts in {@code other}. */
+    public ScriptReader in(ScriptSyntax other) {
+        return new ScriptReader(lines, other);
     }
 
     /** @throws OperatorException if the file cannot be read or has errors, which are listed on {@code error} */
@@ -57,9 +63,10 @@ public final class ScriptReader {
 
     private Script read(String name, String text, List<Path> files, ScriptVariables variables, Streams.Talk error) {
         ScriptFaults faults = new ScriptFaults();
-        Script script = new Reading(variables, faults).read(name, text, files);
+        Script script = new Reading(syntax, variables, faults, new ScriptLimits()).read(name, text, files);
         new ScriptChecker(lines, faults).check(script, Scope.first());
         faults.refuse(name, error);
+        faults.showWarnings(error);
         return script;
     }
 
@@ -90,16 +97,6 @@ public final class ScriptReader {
         return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     }
 
-    private static void refuseTooMany(String name, List<SourceText> lines) {
-        if (lines.size() > MOST_LINES) {
-            throw OperatorException.of(
-                    ExitCode.BAD_ARGUMENTS,
-                    String.format(
-                            Locale.ROOT, "%s has %,d lines; a script has %,d at most", name, lines.size(), MOST_LINES),
-                    "split it");
-        }
-    }
-
     private static void refuseNul(String name, byte[] bytes) {
         for (byte one : bytes) {
             if (one == 0) {
@@ -112,24 +109,38 @@ public final class ScriptReader {
     }
 
     /** Reads one script with the files it includes. */
-    private record Reading(ScriptVariables variables, ScriptFaults faults) {
+    private record Reading(ScriptSyntax syntax, ScriptVariables variables, ScriptFaults faults, ScriptLimits limits) {
 
         /** @param files the file {@code text} is from, after those that include it */
         Script read(String name, String text, List<Path> files) {
-            Lexed lexed = Lexer.lex(text, variables);
-            refuseTooMany(name, lexed.lines());
+            limits.beforeLexing(name, text);
+            Lexed lexed = syntax.lex(text, variables);
+            limits.afterLexing(name, lexed.lines().size());
             faults.addUnreadable(name, lexed.faults());
+            if (syntax == ScriptSyntax.FIRST) {
+                return new Script(
+                        name,
+                        lexed.lines().stream()
+                                .<Statement>map(Statement.Command::new)
+                                .toList());
+            }
             StatementParser parser = new StatementParser(
-                    lexed.lines(), variables.given(), file -> include(file, files), fault -> faults.add(name, fault));
+                    lexed.lines(),
+                    variables.given(),
+                    file -> include(name + ":" + file.line(), file, files),
+                    fault -> faults.add(name, fault),
+                    new StatementParser.Nesting(name, limits));
             return new Script(name, parser.parse());
         }
 
         /** Reads the file called {@code word}, which is relative to the directory of the script that includes it. */
-        private Script include(Word word, List<Path> files) throws BindException {
+        private Script include(String place, Word word, List<Path> files) throws BindException {
             if (word.isOpen()) {
                 throw new BindException(
                         word, "the name of an included file must be known before the script runs", "use run FILE");
             }
+            limits.include(place);
+            limits.enter(place);
             try {
                 Path named = Path.of(word.text());
                 Path file = files.isEmpty() ? named : files.getLast().resolveSibling(named);
@@ -138,7 +149,12 @@ public final class ScriptReader {
                 more.add(file);
                 return read(file.toString(), text(file), more);
             } catch (OperatorException | java.nio.file.InvalidPathException e) {
+                if (limits.exceeded()) {
+                    throw e;
+                }
                 throw new BindException(word, String.valueOf(e.getMessage()), null);
+            } finally {
+                limits.leave();
             }
         }
     }

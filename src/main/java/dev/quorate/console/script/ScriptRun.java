@@ -39,6 +39,9 @@ final class ScriptRun {
     /** The variables whose {@code let} failed or was skipped. Conditions see them as empty. */
     private final Set<String> missing = new HashSet<>();
 
+    /** The length of the values that the script has set. */
+    private long held;
+
     private Reaction reaction;
 
     ScriptRun(ScriptRunner runner, ScriptRunner.Options options, Streams streams) {
@@ -150,20 +153,31 @@ final class ScriptRun {
     }
 
     private void let(Script script, Statement.Let let) {
-        Optional<String> value = attempt(script, let.source(), () -> value(let.value()));
+        Optional<String> value = attempt(script, let.source(), () -> fitting(let.name(), value(let.value())));
         set(let.name(), value.orElse(""));
         if (value.isEmpty()) {
             missing.add(let.name());
         }
     }
 
+    private String fitting(String name, String value) {
+        ScriptLimits.requireFitIntoMemory(held + growth(name, value));
+        return value;
+    }
+
+    private long growth(String name, String value) {
+        return (long) value.length() - variables.getOrDefault(name, "").length();
+    }
+
     private void set(String name, String value) {
+        held += growth(name, value);
         variables.put(name, value);
         missing.remove(name);
     }
 
     /** Refuses to run a line without a value: {@code del $name --prefix} would delete all keys. */
     private void requireValues(List<OpenVariable> used) {
+        ScriptLimits.requireFitIntoLine(used, variables);
         for (OpenVariable variable : used) {
             if (missing.contains(variable.name()) || !variables.containsKey(variable.name())) {
                 throw OperatorException.of(
@@ -212,6 +226,8 @@ final class ScriptRun {
     }
 
     private List<Word> filled(List<Word> words) {
+        ScriptLimits.requireFitIntoLine(
+                words.stream().flatMap(word -> word.open().stream()).toList(), variables);
         return words.stream().map(word -> word.filled(variables)).toList();
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Builds the statements of a script from its lines. Commands and conditions are not checked here. */
 final class StatementParser {
@@ -26,21 +27,37 @@ final class StatementParser {
         Script read(Word file) throws BindException;
     }
 
+    /** Counts the depth of the blocks of {@code file}. */
+    record Nesting(String file, ScriptLimits limits) {
+
+        Statement within(SourceText opening, Supplier<Statement> block) {
+            limits.enter(file + ":" + opening.number());
+            try {
+                return block.get();
+            } finally {
+                limits.leave();
+            }
+        }
+    }
+
     private final List<SourceText> lines;
     private final Set<String> given;
     private final Includes includes;
     private final Consumer<Finding> faults;
+    private final Nesting nesting;
     private int next;
 
     /**
      * @param given the names set with {@code --set}, which replace the values that {@code let} gives them
      * @param faults receives the errors
      */
-    StatementParser(List<SourceText> lines, Set<String> given, Includes includes, Consumer<Finding> faults) {
+    StatementParser(
+            List<SourceText> lines, Set<String> given, Includes includes, Consumer<Finding> faults, Nesting nesting) {
         this.lines = lines;
         this.given = given;
         this.includes = includes;
         this.faults = faults;
+        this.nesting = nesting;
     }
 
     List<Statement> parse() {
@@ -81,8 +98,8 @@ final class StatementParser {
             return Optional.of(new Statement.Command(line));
         }
         return switch (keyword.get()) {
-            case IF -> Optional.of(choice(line, 1));
-            case FOR -> Optional.of(loop(line));
+            case IF -> Optional.of(nesting.within(line, () -> choice(line, 1)));
+            case FOR -> Optional.of(nesting.within(line, () -> loop(line)));
             case LET -> let(line);
             case ON_ERROR -> Optional.of(new Statement.OnError(line, reaction(line)));
             case INCLUDE -> {
@@ -121,7 +138,7 @@ final class StatementParser {
                     && Keyword.of(other.words().get(1))
                             .filter(Keyword.IF::equals)
                             .isPresent()) {
-                return new Statement.If(line, condition, then, List.of(choice(other, 2)));
+                return new Statement.If(line, condition, then, List.of(nesting.within(other, () -> choice(other, 2))));
             }
             requireAlone(other);
             List<Statement> otherwise = block();
@@ -135,18 +152,18 @@ final class StatementParser {
     /** Reads the {@code end} of the block that {@code opening} began. */
     private void end(SourceText opening) {
         Word first = opening.words().getFirst();
+        while (next < lines.size() && begins(lines.get(next), Keyword.ELSE)) {
+            fault(
+                    lines.get(next++).words().getFirst(),
+                    "else does not belong here",
+                    "an if has one else, a for has none");
+            block();
+        }
         if (next == lines.size()) {
             fault(first, first.text() + " is not closed by end", "write end after the last line of its block");
             return;
         }
-        SourceText line = lines.get(next++);
-        if (begins(line, Keyword.ELSE)) {
-            fault(line.words().getFirst(), "else does not belong here", "an if has one else, a for has none");
-            block();
-            end(opening);
-            return;
-        }
-        requireAlone(line);
+        requireAlone(lines.get(next++));
     }
 
     private void requireAlone(SourceText line) {

@@ -1,0 +1,55 @@
+package dev.quorate.console.script;
+
+import dev.quorate.console.line.BindException;
+import dev.quorate.console.line.LinePart;
+import dev.quorate.console.line.ParsedLine;
+import dev.quorate.console.line.Word;
+import dev.quorate.kernel.finding.Finding;
+import java.util.Optional;
+
+/** Finds shell operators that a line takes for something else than its author probably meant. */
+final class PlainOperators {
+
+    private static final String OPERATOR = "(?s)([0-9]*[<>]|[|&]).*";
+
+    private PlainOperators() {}
+
+    /**
+     * Refuses {@code del KEY >/dev/null} where {@code >} is an ordinary character, even with {@code --yes}: it would delete
+     * the range up to {@code >/dev/null}.
+     */
+    static void refuseAsRangeEnd(ParsedLine line) throws BindException {
+        if (!line.command().words().equals("del") || line.positionals().size() != 2) {
+            return;
+        }
+        Word end = line.positionals().getLast();
+        if (!end.quoted() && end.text().matches(OPERATOR)) {
+            throw new BindException(
+                    end,
+                    "\"" + end.text() + "\" would be the end of a range to delete, not a shell operator",
+                    "take it out, or quote it if the range is meant");
+        }
+    }
+
+    /** A warning for {@code put KEY a>b}, which stores {@code a}, and for {@code put KEY >b}, which has no value. */
+    static Optional<Finding> inValue(ParsedLine line) {
+        if (!line.command().words().equals("put") || line.source().parts().isEmpty()) {
+            return Optional.empty();
+        }
+        LinePart part = line.source().parts().getFirst();
+        Word operator = part.operator();
+        boolean afterWord = line.positionals().getLast().end() == operator.start();
+        boolean asValue = line.source().words().size() == 2
+                && line.source().input().isEmpty()
+                && !part.words().isEmpty()
+                && part.words().getFirst().start() == operator.end();
+        if (!afterWord && !asValue) {
+            return Optional.empty();
+        }
+        return Optional.of(new BindException(
+                        operator,
+                        "\"" + operator.text() + "\" is a shell operator here, not part of what put stores",
+                        "quote the value, or add --syntax 1 for an old script; if the operator is meant, put spaces around it")
+                .fault());
+    }
+}

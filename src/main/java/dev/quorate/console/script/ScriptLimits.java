@@ -1,0 +1,122 @@
+package dev.quorate.console.script;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.console.line.OpenVariable;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Counts what a script and the files it includes take together. All of it is checked, and kept in memory, before the first line
+ * runs. Going past a limit ends the reading at once, because the rest could take without end.
+ */
+final class ScriptLimits {
+
+    private static final int MOST_LINES = 1_000_000;
+    private static final int MOST_CHARACTERS = 32 << 20;
+    private static final int MOST_INCLUDES = 1_000;
+    private static final int DEEPEST = 200;
+    private static final int MOST_IN_LINE = 16 << 20;
+    private static final int MOST_IN_VARIABLES = 64 << 20;
+
+    private long lines;
+    private long characters;
+    private int includes;
+    private int depth;
+    private boolean exceeded;
+
+    /** Whether a limit has been exceeded. */
+    boolean exceeded() {
+        return exceeded;
+    }
+
+    /** Counts a file before it is split into words, which takes many times its size. */
+    void beforeLexing(String name, String text) {
+        characters += text.length();
+        if (includes > 0 && characters > MOST_CHARACTERS) {
+            throw refusal(
+                    "with " + name + ", the script is larger than " + (MOST_CHARACTERS >> 20) + " MiB", "split it");
+        }
+        if (lines + text.length() > MOST_LINES) {
+            requireLines(
+                    name,
+                    text.lines()
+                            .filter(line ->
+                                    !line.isBlank() && !line.stripLeading().startsWith("#"))
+                            .count());
+        }
+    }
+
+    void afterLexing(String name, int count) {
+        requireLines(name, count);
+        lines += count;
+    }
+
+    private void requireLines(String name, long count) {
+        if (lines + count > MOST_LINES) {
+            String what = lines == 0 ? name : "with " + name + ", the script";
+            throw refusal(
+                    String.format(
+                            Locale.ROOT, "%s has %,d lines; a script has %,d at most", what, lines + count, MOST_LINES),
+                    "split it");
+        }
+    }
+
+    /** Counts an {@code include} at {@code place}. */
+    void include(String place) {
+        if (++includes > MOST_INCLUDES) {
+            throw refusal(
+                    String.format(Locale.ROOT, "%s: a script includes files %,d times at most", place, MOST_INCLUDES),
+                    "repeat lines with for, or use run FILE");
+        }
+    }
+
+    /** Begins a block or an included file at {@code place}. */
+    void enter(String place) {
+        if (++depth > DEEPEST) {
+            throw refusal(
+                    place + ": if, else if, for and include are nested " + DEEPEST + " deep at most",
+                    "close the blocks above with end");
+        }
+    }
+
+    void leave() {
+        depth--;
+    }
+
+    private OperatorException refusal(String message, String hint) {
+        exceeded = true;
+        return OperatorException.of(ExitCode.BAD_ARGUMENTS, message, hint);
+    }
+
+    /** Whether one line can take the {@code values} of the variables that it uses. */
+    static boolean fitIntoLine(List<OpenVariable> used, Map<String, String> values) {
+        long length = 0;
+        for (OpenVariable variable : used) {
+            length += values.getOrDefault(variable.name(), "").length();
+        }
+        return length <= MOST_IN_LINE;
+    }
+
+    static void requireFitIntoLine(List<OpenVariable> used, Map<String, String> values) {
+        if (!fitIntoLine(used, values)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the variables of this line are larger than " + (MOST_IN_LINE >> 20)
+                            + " MiB, the maximum for a line",
+                    "keep large values in files: > FILE writes one, put --from-file reads it");
+        }
+    }
+
+    /** @param length of the values of all variables */
+    static void requireFitIntoMemory(long length) {
+        if (length > MOST_IN_VARIABLES) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the variables would hold more than " + (MOST_IN_VARIABLES >> 20)
+                            + " MiB, the maximum for a script",
+                    "set those that are no longer needed to ''");
+        }
+    }
+}
