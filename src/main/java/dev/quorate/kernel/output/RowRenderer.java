@@ -2,6 +2,7 @@ package dev.quorate.kernel.output;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -12,7 +13,15 @@ import java.util.stream.Collectors;
  */
 record RowRenderer(Table table, LineSink out, boolean continued) {
 
-    /** Quotes as RFC 4180 does. */
+    private static final Pattern FORMULA = Pattern.compile("\\s*+[-+=@\uff0d\uff0b\uff1d\uff20]");
+
+    /** A number, or the dash that stands for no value. */
+    private static final Pattern HARMLESS = Pattern.compile("-|[-+](\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d++)?%?");
+
+    /** Spreadsheets may also split a cell without quotes at a semicolon or a tab. */
+    private static final Pattern AFTER_SEPARATOR = Pattern.compile("[;\\t] *+[-+=@]");
+
+    /** Quotes as RFC 4180 does. Text that a spreadsheet would take for a formula gets an apostrophe before it. */
     void csv() {
         if (!continued) {
             out.line(csvLine(table.columns()));
@@ -45,8 +54,12 @@ record RowRenderer(Table table, LineSink out, boolean continued) {
         return cells.stream().map(RowRenderer::csvCell).collect(Collectors.joining(","));
     }
 
-    private static String csvCell(String cell) {
-        boolean plain = cell.chars().noneMatch(character -> ",\"\r\n".indexOf(character) >= 0);
+    private static String csvCell(String text) {
+        boolean formula =
+                FORMULA.matcher(text).lookingAt() && !HARMLESS.matcher(text).matches();
+        String cell = formula ? "'" + text : text;
+        boolean plain = cell.chars().noneMatch(character -> ",\"\r\n".indexOf(character) >= 0)
+                && !AFTER_SEPARATOR.matcher(cell).find();
         return plain ? cell : '"' + cell.replace("\"", "\"\"") + '"';
     }
 
