@@ -2,18 +2,23 @@ package dev.quorate.session;
 
 import dev.quorate.kernel.command.BadValueException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Warns of environment variables that are set but ignored: those of etcdctl for etcd's removed v2 API, and those with
- * an invalid value. {@code ETCDCTL_API} is not reported: many scripts set it, and it selects the API that is used
+ * Warns of environment variables that are set but ignored: those of etcdctl for etcd's removed v2 API, unknown ones, and
+ * those with an invalid value. {@code ETCDCTL_API} is not reported: many scripts set it, and it selects the API that is used
  * anyway.
  */
 final class EnvironmentAdvice {
 
     private static final Map<String, String> OLD = old();
+    private static final Set<String> NOT_SETTINGS =
+            Set.of("ETCDCTL_API", "ETCDCTL_WATCH_KEY", "ETCDCTL_WATCH_RANGE_END");
 
     private final Map<String, String> environment;
 
@@ -40,14 +45,26 @@ final class EnvironmentAdvice {
     List<String> sentences() {
         List<String> sentences = new ArrayList<>();
         OLD.forEach((name, today) -> {
-            if (isSet(name) && !isSet(today)) {
-                sentences.add(name + " belongs to etcd's v2 API and is ignored: set " + today);
+            if (isSet(name)) {
+                String instead = isSet(today) ? today + " is used" : "set " + today;
+                sentences.add(name + " belongs to etcd's v2 API and is ignored: " + instead);
             }
         });
+        environment.keySet().stream()
+                .filter(name -> name.startsWith("ETCDCTL_") && isSet(name) && !isKnown(name))
+                .sorted()
+                .forEach(name -> sentences.add("unrecognized environment variable " + name + " is ignored"));
         for (SettingName name : SettingName.values()) {
             name.variable().filter(this::isSet).ifPresent(variable -> unreadable(name, variable, sentences));
         }
         return sentences;
+    }
+
+    private static boolean isKnown(String variable) {
+        return OLD.containsKey(variable)
+                || NOT_SETTINGS.contains(variable)
+                || Arrays.stream(SettingName.values())
+                        .anyMatch(name -> name.variable().equals(Optional.of(variable)));
     }
 
     private boolean isSet(String variable) {

@@ -29,7 +29,15 @@ class EnvironmentAdviceTest {
     void variablesOfTheOldApiAreNamedWithThoseOfToday(String old, String today) {
         assertThat(resolver(Map.of(old, "x")).environmentAdvice())
                 .containsExactly(old + " belongs to etcd's v2 API and is ignored: set " + today);
-        assertThat(resolver(Map.of(old, "x", today, "y")).environmentAdvice()).isEmpty();
+        assertThat(resolver(Map.of(old, "x", today, "y")).environmentAdvice())
+                .containsExactly(old + " belongs to etcd's v2 API and is ignored: " + today + " is used");
+    }
+
+    @Test
+    void anUnknownVariableIsNamedWithoutItsValue() {
+        assertThat(resolver(Map.of("ETCDCTL_PASWORD", "secret", "ETCDCTL_WATCH_KEY", "k", "ETCDCTL_DEBUG", "false"))
+                        .environmentAdvice())
+                .containsExactly("unrecognized environment variable ETCDCTL_PASWORD is ignored");
     }
 
     @ParameterizedTest
