@@ -12,9 +12,11 @@ final class AnsibleIni {
 
     private static final Pattern HEADING = Pattern.compile("\\[([^\\]:]+)(?::(children|vars|hosts))?]\\s*(?:[#;].*)?");
     /** A line with a host, recognized by a variable such as {@code ansible_host}, in an inventory without groups. */
-    private static final Pattern HOST = Pattern.compile("[^\\s#;=]+(\\s.*)?\\sansible_[a-z_]+=.*");
+    private static final Pattern HOST = Pattern.compile("[^\\s#;=]++(\\s.*)?\\sansible_[a-z_]++=.*");
 
     private static final Pattern VARIABLE = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)\\s*=\\s*(.*)");
+    private static final Pattern LITERAL = Pattern.compile("(\\d++|\"[^\"]*+\"|'[^']*+')\\s*+(?:#.*)?");
+    private static final Pattern COMMENT = Pattern.compile("\\s[#;]");
     private static final String UNGROUPED = "ungrouped";
 
     private final AnsibleGroups groups = new AnsibleGroups();
@@ -60,10 +62,28 @@ final class AnsibleIni {
     private void variable(String line, int number) {
         Matcher variable = VARIABLE.matcher(line);
         if (variable.matches()) {
-            groups.variable(group, variable.group(1), unquoted(variable.group(2).strip()));
+            groups.variable(
+                    group,
+                    variable.group(1),
+                    groupValue(variable.group(1), variable.group(2).strip(), number));
         } else {
             groups.mistake("line " + number + " sets no variable: " + line);
         }
+    }
+
+    /** Ansible reads a value as a literal of Python if it can, so a comment ends only a number or a text in quotes. */
+    private String groupValue(String name, String text, int number) {
+        Matcher literal = LITERAL.matcher(text);
+        if (literal.matches()) {
+            return unquoted(literal.group(1));
+        }
+        Matcher comment = COMMENT.matcher(text);
+        if (!name.startsWith("ansible_") || !comment.find()) {
+            return unquoted(text);
+        }
+        groups.mistake("line " + number + ": the comment after " + name
+                + " was left out; Ansible takes it for part of the value");
+        return text.substring(0, comment.start()).strip();
     }
 
     private void host(String line, int number) {
@@ -89,7 +109,7 @@ final class AnsibleIni {
         }
     }
 
-    /** The words of a line up to a comment. Quoted text can contain spaces, and its quotes are kept. */
+    /** The words of a line up to a comment, without quotes and escapes, as Python's {@code shlex} splits them. */
     private static List<String> words(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
@@ -100,19 +120,25 @@ final class AnsibleIni {
             if (quote == 0 && character == '#') {
                 break;
             }
-            if (blank && !word.isEmpty()) {
+            if (character == '\\' && escapes(quote, line, index + 1)) {
+                word.append(line.charAt(++index));
+            } else if (blank && !word.isEmpty()) {
                 words.add(word.toString());
                 word.setLength(0);
+            } else if (quote == 0 ? character == '"' || character == '\'' : character == quote) {
+                quote = quote == 0 ? character : 0;
             } else if (!blank) {
                 word.append(character);
-                boolean marks = character == '"' || character == '\'';
-                quote = marks && quote == 0 ? character : character == quote ? 0 : quote;
             }
         }
         if (!word.isEmpty()) {
             words.add(word.toString());
         }
         return words;
+    }
+
+    private static boolean escapes(char quote, String line, int next) {
+        return next < line.length() && (quote == 0 || quote == '"' && "\"\\".indexOf(line.charAt(next)) >= 0);
     }
 
     private static String unquoted(String text) {

@@ -6,10 +6,14 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.SshSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads members from an Ansible inventory in YAML, INI or JSON. Variables such as {@code ansible_host} are used for SSH, and
@@ -17,6 +21,7 @@ import java.util.OptionalInt;
  */
 public final class AnsibleInventory {
 
+    private static final Pattern YAML_KEY = Pattern.compile("\\s*+(hosts|children):\\s*+(#.*)?");
     private static final List<String> USUAL_GROUPS = List.of("etcd", "etcd_cluster", "etcd_nodes");
     private static final List<String> ADDRESSES = List.of(
             "etcd_address", "etcd_access_address", "private_ip", "internal_ip", "access_ip", "ip", "ansible_host");
@@ -25,13 +30,25 @@ public final class AnsibleInventory {
     private static final List<String> ARGUMENTS =
             List.of("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args");
 
-    private final List<String> mistakes = new ArrayList<>();
+    private static final List<String> HOSTS = List.of("ansible_host", "ansible_ssh_host");
+    private static final List<String> NAMES = List.of("etcd_member_name");
+    private static final List<String> PORTS = List.of("ansible_port", "ansible_ssh_port");
+    private static final List<String> USERS = List.of("ansible_user", "ansible_ssh_user");
+    private static final List<String> KEYS = List.of("ansible_ssh_private_key_file", "ansible_private_key_file");
+
+    /** All variables that are read. */
+    static final List<String> VARIABLES = Stream.of(ADDRESSES, SECRETS, ARGUMENTS, HOSTS, NAMES, PORTS, USERS, KEYS)
+            .flatMap(List::stream)
+            .toList();
+
+    private final Set<String> mistakes = new LinkedHashSet<>();
 
     private AnsibleInventory() {}
 
     /** Whether {@code text} is an Ansible inventory rather than a plain table. */
     static boolean looksLike(String text) {
-        return AnsibleIni.looksLike(text) || text.lines().anyMatch(line -> line.matches("\\s*(hosts|children):\\s*"));
+        return AnsibleIni.looksLike(text)
+                || text.lines().anyMatch(line -> YAML_KEY.matcher(line).matches());
     }
 
     /**
@@ -57,7 +74,7 @@ public final class AnsibleInventory {
         }
         List<NodeSpec> members = new ArrayList<>();
         groups.hostsOf(wanted).forEach((host, variables) -> members.add(inventory.member(host, variables)));
-        return SoundMembers.of(new Imported(members, inventory.mistakes));
+        return SoundMembers.of(new Imported(members, List.copyOf(inventory.mistakes)));
     }
 
     private void unchosen(AnsibleGroups groups) {
@@ -88,10 +105,9 @@ public final class AnsibleInventory {
                 .filter(variables::containsKey)
                 .forEach(secret -> mistakes.add(
                         host + ": " + secret + " was left out: the console asks for passwords and keeps none"));
-        String way = usable(host, variables, List.of("ansible_host", "ansible_ssh_host"))
-                .orElse(host);
+        String way = usable(host, variables, HOSTS).orElse(host);
         String address = usable(host, variables, ADDRESSES).orElse(way);
-        String name = usable(host, variables, List.of("etcd_member_name")).orElse(host);
+        String name = usable(host, variables, NAMES).orElse(host);
         return NodeSpec.of(name, address)
                 .withHost(Optional.of(way).filter(text -> !text.equals(address)))
                 .withSsh(ssh(host, variables));
@@ -103,17 +119,15 @@ public final class AnsibleInventory {
             usable(host, variables, List.of(name)).ifPresent(given::take);
         }
         given.leftOut().forEach(what -> mistake(host + ": " + what + " was left out"));
-        OptionalInt port = usable(host, variables, List.of("ansible_port", "ansible_ssh_port"))
-                .filter(text -> text.matches("\\d{1,5}"))
-                .map(text -> OptionalInt.of(Integer.parseInt(text)))
+        OptionalInt port = usable(host, variables, PORTS)
+                .map(text -> port(host, text))
+                .filter(OptionalInt::isPresent)
                 .orElseGet(given::port);
-        List<Path> identities = usable(
-                        host, variables, List.of("ansible_ssh_private_key_file", "ansible_private_key_file"))
+        List<Path> identities = usable(host, variables, KEYS)
                 .map(file -> List.of(SshArguments.path(file)))
                 .orElseGet(given::identities);
         return new SshSpec(
-                usable(host, variables, List.of("ansible_user", "ansible_ssh_user"))
-                        .or(given::user),
+                usable(host, variables, USERS).or(given::user),
                 port,
                 identities,
                 given.jump(),
@@ -123,9 +137,15 @@ public final class AnsibleInventory {
     }
 
     private void mistake(String text) {
-        if (!mistakes.contains(text)) {
-            mistakes.add(text);
+        mistakes.add(text);
+    }
+
+    private OptionalInt port(String host, String text) {
+        OptionalInt port = SoundMembers.port(text);
+        if (port.isEmpty()) {
+            mistake(host + ": ansible_port was left out: \"" + SoundMembers.shortened(text) + "\" is not a port");
         }
+        return port;
     }
 
     /** The first value that is set among {@code names}. Templates are skipped, because they cannot be expanded here. */

@@ -10,27 +10,30 @@ import java.util.regex.Pattern;
 final class HostRange {
 
     private static final Pattern RANGE =
-            Pattern.compile("\\[(?:(\\d{1,6}):(\\d{1,6})|([a-z]):([a-z]))(?::(\\d{1,4}))?]");
+            Pattern.compile("\\[(?:(\\d{0,6}):(\\d{1,6})|([a-zA-Z]):([a-zA-Z]))(?::(\\d{1,4}))?]");
     private static final int MOST = 1000;
+    private static final int LONGEST = 300;
 
     private HostRange() {}
 
     /** The names that {@code text} expands to; empty if there are too many. */
     static Optional<List<String>> expand(String text) {
+        List<String> names = List.of("");
+        int copied = 0;
         Matcher range = RANGE.matcher(text);
-        if (!range.find()) {
-            return Optional.of(List.of(text));
-        }
-        List<String> names = new ArrayList<>();
-        for (String value : values(range)) {
-            String one = text.substring(0, range.start()) + value + text.substring(range.end());
-            Optional<List<String>> rest = expand(one);
-            if (rest.isEmpty() || names.size() + rest.get().size() > MOST) {
+        while (range.find()) {
+            List<String> values = values(range);
+            if (names.size() * values.size() > MOST || text.length() > LONGEST) {
                 return Optional.empty();
             }
-            names.addAll(rest.get());
+            String before = text.substring(copied, range.start());
+            names = names.stream()
+                    .flatMap(name -> values.stream().map(value -> name + before + value))
+                    .toList();
+            copied = range.end();
         }
-        return Optional.of(names);
+        String rest = text.substring(copied);
+        return Optional.of(names.stream().map(name -> name + rest).toList());
     }
 
     private static List<String> values(Matcher range) {
@@ -46,8 +49,11 @@ final class HostRange {
         }
         int width = range.group(1).startsWith("0") ? range.group(1).length() : 1;
         int last = Integer.parseInt(range.group(2));
-        for (int number = Integer.parseInt(range.group(1)); number <= last && values.size() <= MOST; number += step) {
-            values.add(String.format("%0" + width + "d", number));
+        for (int number = Integer.parseInt("0" + range.group(1));
+                number <= last && values.size() <= MOST;
+                number += step) {
+            String digits = String.valueOf(number);
+            values.add("0".repeat(Math.max(0, width - digits.length())) + digits);
         }
         return values;
     }

@@ -7,11 +7,17 @@ import java.util.List;
  * Members found in another tool's data.
  *
  * @param mistakes what was left out and why, one line each
+ * @param notes how the data was understood, one line each
  */
-public record Imported(List<NodeSpec> members, List<String> mistakes) {
+public record Imported(List<NodeSpec> members, List<String> mistakes, List<String> notes) {
 
     public Imported {
         members = List.copyOf(members);
         mistakes = List.copyOf(mistakes);
+        notes = List.copyOf(notes);
+    }
+
+    Imported(List<NodeSpec> members, List<String> mistakes) {
+        this(members, mistakes, List.of());
     }
 }

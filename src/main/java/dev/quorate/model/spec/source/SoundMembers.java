@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -28,7 +29,7 @@ final class SoundMembers {
         SoundMembers sound = new SoundMembers();
         sound.mistakes.addAll(imported.mistakes());
         imported.members().forEach(sound::add);
-        return new Imported(sound.members, sound.mistakes);
+        return new Imported(sound.members, sound.mistakes, imported.notes());
     }
 
     private void add(NodeSpec member) {
@@ -67,6 +68,11 @@ final class SoundMembers {
 
     static boolean isHost(String text) {
         return HOST.matcher(text).matches();
+    }
+
+    static OptionalInt port(String text) {
+        int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
+        return port >= 1 && port <= 65_535 ? OptionalInt.of(port) : OptionalInt.empty();
     }
 
     static String shortened(String text) {
