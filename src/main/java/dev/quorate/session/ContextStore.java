@@ -1,8 +1,10 @@
 package dev.quorate.session;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import dev.quorate.model.spec.file.ClusterFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +56,10 @@ public final class ContextStore {
             return Optional.empty();
         }
         try {
-            return Optional.of(new Context(name, ContextFile.parse(file, Files.readAllLines(file))));
+            return Optional.of(new Context(
+                    name,
+                    ContextFile.parse(
+                            file, TextFile.decode(SmallFile.read(file)).lines().toList())));
         } catch (IOException e) {
             throw unreadable(file, e);
         }
@@ -120,7 +125,8 @@ public final class ContextStore {
             return List.of();
         }
         try {
-            return ContextFile.endpoints(Files.readAllLines(file));
+            return ContextFile.endpoints(
+                    TextFile.decode(SmallFile.read(file)).lines().toList());
         } catch (IOException e) {
             throw unreadable(file, e);
         }

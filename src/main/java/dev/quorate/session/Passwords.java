@@ -10,6 +10,7 @@ import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -110,6 +111,11 @@ final class Passwords {
             String line =
                     new BufferedReader(new InputStreamReader(text, StandardCharsets.UTF_8.newDecoder())).readLine();
             return line == null ? "" : line;
+        } catch (CharacterCodingException e) {
+            throw OperatorException.of(
+                    ExitCode.IO,
+                    "the password file " + file + " is not UTF-8 text",
+                    "save it as UTF-8, without a byte order mark");
         } catch (IOException e) {
             throw OperatorException.of(ExitCode.IO, "cannot read the password file " + file + ": " + e.getMessage());
         }

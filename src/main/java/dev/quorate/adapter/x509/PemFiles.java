@@ -4,6 +4,7 @@ import dev.quorate.base.environment.NamedFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -162,7 +163,7 @@ public final class PemFiles {
                         file + " is larger than the " + (LARGEST >> 20) + " MiB that are read of a certificate or key",
                         "give the file of the certificate or the key");
             }
-            return new String(bytes, StandardCharsets.ISO_8859_1);
+            return new String(TextFile.asUtf8(bytes), StandardCharsets.ISO_8859_1);
         } catch (NoSuchFileException e) {
             throw new OperatorException(
                     OperatorException.of(ExitCode.IO, "there is no file " + file)

@@ -14,11 +14,16 @@ public final class SmallFile {
     /** @throws IOException also if the file is larger than 16 MiB */
     public static byte[] read(Path file) throws IOException {
         try (InputStream content = NamedFile.open(file)) {
-            byte[] bytes = content.readNBytes(LARGEST + 1);
-            if (bytes.length > LARGEST) {
-                throw new IOException("it is larger than the " + (LARGEST >> 20) + " MiB that are read of such a file");
-            }
-            return bytes;
+            return read(content);
         }
+    }
+
+    /** @throws IOException also if {@code content} has more than 16 MiB */
+    public static byte[] read(InputStream content) throws IOException {
+        byte[] bytes = content.readNBytes(LARGEST + 1);
+        if (bytes.length > LARGEST) {
+            throw new IOException("it is larger than the " + (LARGEST >> 20) + " MiB that are read of such a file");
+        }
+        return bytes;
     }
 }

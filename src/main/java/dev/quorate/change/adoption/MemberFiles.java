@@ -55,7 +55,10 @@ public record MemberFiles(Path source, Optional<String> text) {
         if (found.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    "nothing in " + source + " configures a member",
+                    "nothing in " + source + " configures a member"
+                            + WrittenMember.firstFault(look, root(), version)
+                                    .map(fault -> ": " + fault)
+                                    .orElse(""),
                     "it must have a unit that starts etcd, a file of ETCD_ variables, or one of etcd's options in"
                             + " YAML");
         }

@@ -120,7 +120,12 @@ record MemberFolder(
     /** A single file. For a unit, also the files it names and its drop-ins, if they are next to it. */
     private static Map<Path, String> around(Path file) {
         Map<Path, String> texts = new TreeMap<>();
-        String text = texts(file).getOrDefault(file, "");
+        String text = Optional.ofNullable(texts(file).get(file))
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        file + " is not a regular file of " + (LONGEST >> 20)
+                                + " MiB at most, as that of a member must be",
+                        "name the file that configures the member, or give it on standard input with -"));
         texts.put(file, text);
         Path folder = file.toAbsolutePath().getParent();
         if (UnitFile.isUnit(text) && folder != null) {

@@ -65,6 +65,14 @@ record WrittenMember(MemberFolder look, Path file, Optional<Path> unit, EtcdVers
         return members;
     }
 
+    /** Why the first configuration in {@code look} has no settings, if it has a fault. */
+    static Optional<String> firstFault(MemberFolder look, Path source, EtcdVersion version) {
+        return look.configurations().keySet().stream()
+                .flatMap(file -> new WrittenMember(look, file, unitOf(file, look, source), version)
+                        .settings().faults().stream().map(fault -> file + ": " + fault))
+                .findFirst();
+    }
+
     /** Whether a unit reads all of {@code files}, and their names all differ: then they belong to one member. */
     private static boolean areOfOne(String unit, List<Path> files) {
         Set<String> names = new LinkedHashSet<>();
@@ -156,7 +164,12 @@ record WrittenMember(MemberFolder look, Path file, Optional<Path> unit, EtcdVers
     private FoundSettings read(Optional<String> host) {
         String text = unit.map(path -> unitName(host).fill(look.unit(path)))
                 .orElseGet(() -> look.configurations().getOrDefault(file, ""));
-        return new ConfigurationReader(this::named, Optional.of(version)).read(file.toString(), text);
+        var reader = new ConfigurationReader(this::named, Optional.of(version));
+        return Optional.of(file.toString())
+                .filter(_ -> unit.isEmpty())
+                .map(source -> reader.readWithoutUnit(source, text))
+                .filter(WrittenMember::isPlaced)
+                .orElseGet(() -> reader.read(file.toString(), text));
     }
 
     /**

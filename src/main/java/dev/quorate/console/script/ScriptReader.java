@@ -2,6 +2,7 @@ package dev.quorate.console.script;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Lexed;
 import dev.quorate.console.line.ScriptSyntax;
@@ -17,8 +18,6 @@ import java.util.List;
 
 /** Reads scripts. The whole text is read and checked, and all its errors are reported, before any line of it runs. */
 public final class ScriptReader {
-
-    private static final String BYTE_ORDER_MARK = "\ufeff";
 
     private final LineChecker lines;
     private final ScriptSyntax syntax;
@@ -92,9 +91,9 @@ public final class ScriptReader {
     }
 
     private static String text(String name, byte[] bytes) {
-        refuseNul(name, bytes);
-        String text = RawText.of(bytes);
-        return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        byte[] utf8 = TextFile.asUtf8(bytes);
+        refuseNul(name, utf8);
+        return TextFile.withLineFeeds(RawText.of(utf8));
     }
 
     private static void refuseNul(String name, byte[] bytes) {

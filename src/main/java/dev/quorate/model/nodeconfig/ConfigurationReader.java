@@ -63,6 +63,26 @@ public final class ConfigurationReader {
         return YamlReader.read(source, text, known);
     }
 
+    /**
+     * Like {@link #read}, for a file whose unit is not known. Variables with {@code export}, or with a comment after a value, were
+     * written for a shell, and are read as one does.
+     */
+    public FoundSettings readWithoutUnit(String source, String text) {
+        FoundSettings found = read(source, text);
+        if (UnitFile.isUnit(text)
+                || found.form() != ConfigurationForm.ENVIRONMENT_FILE
+                || text.lines().noneMatch(ShellVariables::needsShell)) {
+            return found;
+        }
+        String difference = SystemdVariables.of(text).faults().stream()
+                .findFirst()
+                .map(fault -> "; as an EnvironmentFile= it would not work: " + fault)
+                .orElse("");
+        return new EnvironmentReader(known)
+                .read(ShellVariables.of(text.replace("\r\n", "\n")))
+                .withFault("its variables were read as a shell reads them" + difference);
+    }
+
     /** Accepts one {@code --flag=value} on each line, which is the format quorate writes, or a command line. */
     private static List<String> flags(String text) {
         List<String> lines =

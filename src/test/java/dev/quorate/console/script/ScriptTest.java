@@ -257,9 +257,9 @@ class ScriptTest {
         try (var file = new RandomAccessFile(huge.toFile(), "rw")) {
             file.setLength(1L << 33);
         }
-        Path utf16 = Files.writeString(home.resolve("utf16.q"), "get a", StandardCharsets.UTF_16LE);
+        Path binary = Files.writeString(home.resolve("binary.q"), "get a\0b");
 
-        for (Path each : List.of(home, Path.of("/dev/zero"), pipe, huge, utf16)) {
+        for (Path each : List.of(home, Path.of("/dev/zero"), pipe, huge, binary)) {
             assertThat(shell.run("run " + each, streams).succeeded()).isFalse();
         }
 
@@ -271,8 +271,18 @@ class ScriptTest {
                         "Hint: to run what is written to it: quorate < " + pipe,
                         "Error: script " + huge + " is larger than 32 MiB, and is checked whole before it runs",
                         "Hint: split it",
-                        "Error: script " + utf16 + " holds NUL bytes, so it is not UTF-8 text",
+                        "Error: script " + binary + " holds NUL bytes, so it is not UTF-8 text",
                         "Hint: save it as UTF-8; a line writes the character as $'\\x00'");
+    }
+
+    @Test
+    void readsUtf16AndCarriageReturns() throws IOException {
+        ShellFixture shell = new ShellFixture(home);
+        Path file = Files.writeString(home.resolve("a.q"), "# first\rput a 1\rget a\r", StandardCharsets.UTF_16);
+
+        shell.run("run " + file, streams);
+
+        assertThat(shell.commands.ran).containsExactly("put", "get");
     }
 
     @Test

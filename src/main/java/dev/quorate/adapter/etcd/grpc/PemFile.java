@@ -6,6 +6,7 @@ import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +92,7 @@ final class PemFile {
 
     private static String text(Path file) {
         try {
-            return new String(SmallFile.read(file), StandardCharsets.ISO_8859_1);
+            return new String(TextFile.asUtf8(SmallFile.read(file)), StandardCharsets.ISO_8859_1);
         } catch (NoSuchFileException e) {
             throw new OperatorException(
                     new Failure("open " + file + ": no such file or directory", CHECK, ExitCode.BAD_ARGUMENTS), e);

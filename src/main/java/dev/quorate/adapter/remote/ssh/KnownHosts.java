@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.base.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ final class KnownHosts {
 
     /** A line break if the last line of the file has none. */
     private static String separator(Path file) throws IOException {
-        String content = Files.exists(file) ? Files.readString(file) : "";
+        String content = Files.exists(file) ? TextFile.decode(Files.readAllBytes(file)) : "";
         return content.isEmpty() || content.endsWith("\n") ? "" : "\n";
     }
 
@@ -114,7 +115,7 @@ final class KnownHosts {
             return List.of();
         }
         try {
-            return Files.readAllLines(file);
+            return TextFile.decode(Files.readAllBytes(file)).lines().toList();
         } catch (IOException e) {
             throw OperatorException.of(ExitCode.IO, "cannot read %s: %s".formatted(file, e.getMessage()));
         }

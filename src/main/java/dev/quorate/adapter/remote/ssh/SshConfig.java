@@ -1,7 +1,9 @@
 package dev.quorate.adapter.remote.ssh;
 
+import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -149,7 +151,7 @@ final class SshConfig {
 
     private static List<String> lines(Path file) {
         try {
-            return Files.readAllLines(file);
+            return TextFile.decode(SmallFile.read(file)).lines().toList();
         } catch (IOException e) {
             throw cannotRead(file, e);
         }

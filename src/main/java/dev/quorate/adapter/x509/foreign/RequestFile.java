@@ -7,8 +7,8 @@ import dev.quorate.adapter.x509.Usages;
 import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +27,6 @@ public record RequestFile(
         List<String> mistakes) {
 
     /** Some Windows editors begin a file with it. */
-    private static final String BYTE_ORDER_MARK = "\ufeff";
-
     public RequestFile {
         names = List.copyOf(names);
         mistakes = List.copyOf(mistakes);
@@ -53,8 +51,7 @@ public record RequestFile(
 
     static String text(Path file) {
         try {
-            String text = new String(SmallFile.read(file), StandardCharsets.UTF_8);
-            return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+            return TextFile.decode(SmallFile.read(file));
         } catch (IOException e) {
             throw new OperatorException(
                     OperatorException.of(ExitCode.IO, "cannot read " + file, "is the path right, and may you read it?")

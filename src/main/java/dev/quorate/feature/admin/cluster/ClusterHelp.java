@@ -97,14 +97,17 @@ final class ClusterHelp {
         An Ansible inventory in YAML or INI, or the output of ansible-inventory --list. ansible_host, ansible_user, \
         ansible_port, private_ip, the jump host in ansible_ssh_common_args and ranges are understood.
 
-        Lines of /etc/hosts, or a table with NAME ADDRESS [HOST] on each line.
+        Lines of /etc/hosts, or a table with NAME ADDRESS [HOST] on each line. Below a header, the columns can be in \
+        any order: name, address or private_ip, host or public_ip, zone, ssh_user, ssh_port. Other columns are left out.
 
         The members' own files: a systemd unit with its drop-ins, a file of ETCD_* variables, a YAML file, or a \
         folder with one of these for each member. Units and certificates can be next to them. Problems found in \
         these files are reported. Static pods, compose files and units that start containers are read too, but \
         members run by kubelet, docker or supervisord cannot be managed.
 
-        Parts that are not recognised are reported and skipped; a file in none of these formats is refused.
+        Parts that are not recognised are reported and skipped; a file in none of these formats is refused. \
+        Files can be UTF-8 or UTF-16. Limits: 16 MiB and 500,000 lines; an inventory has 100,000 hosts, a member's file \
+        1 MiB, a folder 5,000 files.
 
         Examples:
           cluster import prod --selector cluster=prod,etcd=true     # asks hcloud

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import dev.quorate.change.adoption.Adoption;
 import dev.quorate.change.adoption.MemberFiles;
 import dev.quorate.kernel.command.Invocation;
@@ -23,7 +24,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads a cluster from another tool's inventory (a file, standard input or hcloud), or from the files of its members.
@@ -32,6 +35,7 @@ final class ClusterImport {
 
     private static final String STANDARD_INPUT = "-";
     private static final int MOST_TOLD = 10;
+    private static final int MOST_LINES = 500_000;
 
     private final Host local;
 
@@ -60,7 +64,7 @@ final class ClusterImport {
             return files(new MemberFiles(Path.of(source)), line, newCluster);
         }
         boolean piped = source.equals(STANDARD_INPUT);
-        String text = text(origin(line), piped ? line.input().readAllBytes() : bytes(Path.of(source)));
+        String text = text(origin(line), piped ? standardInput(line) : bytes(Path.of(source)));
         Optional<ImportFormats.Kind> kind = line.get(ClusterExchangeCommands.KIND);
         if (kind.isEmpty() && MemberFiles.isOne(text)) {
             MemberFiles files = piped
@@ -78,7 +82,8 @@ final class ClusterImport {
         String name = line.get(ClusterExchangeCommands.NEW_NAME);
         return new Result(
                 CommonSsh.lifted(newCluster.design(line, name, required(origin(line), imported))),
-                first(imported.mistakes()));
+                Stream.concat(imported.notes().stream(), first(imported.mistakes()).stream())
+                        .toList());
     }
 
     /** Members' own files contain all settings, except where etcd comes from and which user logs in by SSH. */
@@ -122,15 +127,30 @@ final class ClusterImport {
 
     /** Refuses binary data, which could otherwise pass for a table or settings. */
     private static String text(String source, byte[] bytes) {
-        for (byte each : bytes) {
-            if (each == 0) {
-                throw OperatorException.of(
-                        ExitCode.INVALID_INPUT,
-                        source + " is not text",
-                        "name an inventory, a table or files of members");
-            }
+        TextFile.lineWithNul(bytes).ifPresent(number -> {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    source + " is not text",
+                    "line " + number
+                            + " has a NUL byte; name an inventory, a table or files of members, and save a spreadsheet as CSV");
+        });
+        String text = FileText.of(bytes);
+        if (text.lines().count() > MOST_LINES) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    String.format(
+                            Locale.ROOT, "%s has more than %,d lines, the maximum for an import", source, MOST_LINES),
+                    "give only the part with the hosts of this cluster");
         }
-        return FileText.of(bytes);
+        return text;
+    }
+
+    private static byte[] standardInput(Invocation line) {
+        try {
+            return SmallFile.read(line.input());
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot read standard input: " + e.getMessage());
+        }
     }
 
     private static byte[] bytes(Path file) {

@@ -3,8 +3,8 @@ package dev.quorate.feature.admin.hosts;
 import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,7 +58,7 @@ record PublicKey(Path file, String text) {
 
     private static String text(Path file) {
         try {
-            return new String(SmallFile.read(file), StandardCharsets.UTF_8);
+            return TextFile.decode(SmallFile.read(file));
         } catch (IOException e) {
             throw OperatorException.of(
                     ExitCode.IO,

@@ -5,6 +5,7 @@ import dev.quorate.adapter.x509.MemberNames;
 import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
@@ -178,13 +179,13 @@ final class TargetSources {
     private static String text(Path file) {
         try {
             if (Files.size(file) > LONGEST) {
-                throw OperatorException.of(ExitCode.INVALID_INPUT, file + " is too long to configure an etcd");
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        file + " is larger than " + (LONGEST >> 20) + " MiB, the maximum for a configuration");
             }
             byte[] bytes = SmallFile.read(file);
-            for (byte each : bytes) {
-                if (each == 0) {
-                    throw nothing(file);
-                }
+            if (TextFile.lineWithNul(bytes).isPresent()) {
+                throw nothing(file);
             }
             return FileText.of(bytes);
         } catch (IOException e) {

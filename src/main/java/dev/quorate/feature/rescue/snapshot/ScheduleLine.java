@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.snapshot;
 import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import dev.quorate.change.schedule.ScheduleLayout;
 import dev.quorate.change.schedule.SnapshotSchedule;
 import dev.quorate.format.snapshot.SnapshotFaults;
@@ -14,7 +15,6 @@ import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.session.passphrase.SecretFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -106,7 +106,7 @@ final class ScheduleLine {
 
     private static String configuration(Path file) {
         try {
-            return new String(SmallFile.read(file), StandardCharsets.UTF_8);
+            return TextFile.decode(SmallFile.read(file));
         } catch (IOException e) {
             throw new OperatorException(
                     SnapshotFaults.unreadable(file, e)

@@ -3,6 +3,7 @@ package dev.quorate.model.spec.file;
 import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import dev.quorate.model.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,15 +29,24 @@ public final class ClusterFile {
         try {
             if (Files.size(file) > LONGEST) {
                 throw OperatorException.of(
-                        ExitCode.INVALID_INPUT, file + " is too long for a cluster file", "name another with --file");
+                        ExitCode.INVALID_INPUT,
+                        file + " is larger than " + (LONGEST >> 20) + " MiB, the maximum for a cluster file",
+                        "name another with --file");
             }
-            return ClusterDocument.parse(file, FileText.of(SmallFile.read(file)));
+            return parse(file, FileText.of(SmallFile.read(file)));
         } catch (NoSuchFileException e) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT, "there is no cluster file " + file, "write one with cluster init");
         } catch (IOException e) {
             throw OperatorException.of(ExitCode.IO, "cannot read " + file + ": " + e.getMessage());
         }
+    }
+
+    /** Invisible characters are removed only from a file with faults: in a valid one they may be part of a value. */
+    private static ClusterDocument parse(Path file, String text) {
+        ClusterDocument document = ClusterDocument.parse(file, text);
+        String visible = document.faults().isEmpty() ? text : TextFile.withoutInvisible(text);
+        return visible.equals(text) ? document : ClusterDocument.parse(file, visible);
     }
 
     /**

@@ -1,27 +1,26 @@
 package dev.quorate.model.spec.file;
 
-import java.nio.charset.StandardCharsets;
+import dev.quorate.base.files.TextFile;
 
 /** Decodes files that may contain anything as text. */
 public final class FileText {
 
     private static final char REPLACEMENT = '\uFFFD';
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private FileText() {}
 
     /**
-     * Decodes {@code bytes} as UTF-8. Invalid bytes and characters that YAML does not allow become {@code U+FFFD}. Each
+     * Decodes {@code bytes} as {@link TextFile} does. Invalid bytes and characters that YAML does not allow become {@code U+FFFD}. Each
      * character is replaced by exactly one, so positions do not change.
      */
     public static String of(byte[] bytes) {
-        String text = new String(bytes, StandardCharsets.UTF_8);
+        String text = TextFile.decode(bytes);
         StringBuilder clean = new StringBuilder(text.length());
         for (int index = 0; index < text.length(); index++) {
             char character = text.charAt(index);
             clean.append(allowed(character) ? character : REPLACEMENT);
         }
-        return clean.indexOf(BYTE_ORDER_MARK) == 0 ? clean.substring(1) : clean.toString();
+        return clean.toString();
     }
 
     private static boolean allowed(char character) {

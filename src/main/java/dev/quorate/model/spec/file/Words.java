@@ -51,9 +51,9 @@ final class Words {
     }
 
     static Optional<Boolean> truth(String word) {
-        return switch (word) {
-            case "true" -> Optional.of(true);
-            case "false" -> Optional.of(false);
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on" -> Optional.of(true);
+            case "false", "no", "off" -> Optional.of(false);
             default -> Optional.empty();
         };
     }

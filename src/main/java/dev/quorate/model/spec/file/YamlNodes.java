@@ -30,7 +30,8 @@ final class YamlNodes {
             reading.fault(position(mark), "not valid YAML: " + problem(e), remedy(text, mark));
             return Optional.empty();
         } catch (YAMLException e) {
-            reading.fault(Position.START, "not valid YAML: " + e.getMessage(), "write it as cluster init does");
+            reading.fault(
+                    position(reader.getMark()), "not valid YAML: " + e.getMessage(), "write it as cluster init does");
             return Optional.empty();
         }
     }

@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
  */
 public final class ContainedMembers {
 
-    private static final Pattern MANIFEST = Pattern.compile("(?m)(?:^|[{,])\\s*[\"']?(apiVersion|kind)[\"']?\\s*:");
-    private static final Pattern COMPOSE = Pattern.compile("(?m)^[\\s{]*[\"']?services[\"']?\\s*:\\s*(\\{.*)?$");
+    private static final Pattern MANIFEST =
+            Pattern.compile("(?m)(?:^\\h*+|[{,]\\s*+)[\"']?(apiVersion|kind)[\"']?\\s*:");
+    private static final Pattern COMPOSE = Pattern.compile("(?m)^[\\h{]*+[\"']?services[\"']?\\s*:\\s*(\\{.*)?$");
     private static final Pattern DOCUMENT = Pattern.compile("(?m)^---.*$");
 
     private ContainedMembers() {}

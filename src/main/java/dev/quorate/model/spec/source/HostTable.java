@@ -1,8 +1,8 @@
 package dev.quorate.model.spec.source;
 
+import dev.quorate.base.files.TextFile;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,11 +12,15 @@ import java.util.regex.Pattern;
 /**
  * Reads members from lines of {@code NAME ADDRESS [HOST]}, or of {@code ADDRESS NAME...} as in {@code /etc/hosts}. The lines of
  * a drawn or Markdown table, commas and semicolons count as spaces. Headings, separator lines and everything after {@code #}
- * are ignored.
+ * are ignored. A table that begins with a header is a {@link HeadedTable}.
  */
 public final class HostTable {
 
     private static final Pattern ADDRESS = Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*");
+
+    private static final Pattern SEPARATORS = Pattern.compile("[\\s|,;]+");
+    private static final Pattern QUOTED = Pattern.compile("^([\"'])(.*)\\1$");
+    private static final Pattern DRAWN = Pattern.compile("[-+=:]+");
 
     /** The key type that follows an address in {@code known_hosts}. */
     private static final Pattern KEY_TYPE = Pattern.compile("(ssh|ecdsa|sk)-[a-z].*");
@@ -57,38 +61,90 @@ public final class HostTable {
             "dns",
             "proxyjump");
 
+    /** How many lines are searched for a header. Those above it, such as a title, are ignored. */
+    private static final int MOST_ABOVE_HEADER = 50;
+
     private HostTable() {}
 
     public static Imported parse(String text) {
         List<NodeSpec> members = new ArrayList<>();
         List<String> mistakes = new ArrayList<>();
-        List<String> lines = text.lines().toList();
+        List<String> lines = TextFile.withoutInvisible(text).lines().toList();
         for (int index = 0; index < lines.size(); index++) {
-            List<String> words = words(lines.get(index));
-            if (words.isEmpty() || isHeading(words)) {
-                continue;
+            boolean above = members.isEmpty() && index < MOST_ABOVE_HEADER;
+            Optional<HeadedTable> table = above ? HeadedTable.under(lines.get(index)) : Optional.empty();
+            if (table.isPresent() && !isMember(lines.get(index)) && !isHeaderOfHosts(lines, index)) {
+                Imported headed = table.get().read(lines, index);
+                if (!headed.members().isEmpty() || !hasHeaderBelow(lines, index)) {
+                    return SoundMembers.of(headed);
+                }
             }
-            if (isOfThisMachine(words)) {
-                mistakes.add("line " + (index + 1) + " was left out: " + words.getFirst()
-                        + " is each host's own address, or that of many");
-                continue;
-            }
-            Optional<NodeSpec> member = beginsWithAddress(words) ? named(words) : member(words);
-            member.ifPresent(members::add);
-            if (member.isEmpty()) {
-                mistakes.add("line " + (index + 1) + " is not \"NAME ADDRESS [HOST]\": "
-                        + SoundMembers.shortened(lines.get(index).strip()));
-            }
+            take(lines.get(index), index + 1, members, mistakes);
         }
-        return SoundMembers.of(new Imported(members, mistakes));
+        return SoundMembers.of(new Imported(members, mistakes, swapped(members)));
+    }
+
+    private static boolean isMember(String line) {
+        List<NodeSpec> members = new ArrayList<>();
+        take(line, 1, members, new ArrayList<>());
+        return !members.isEmpty();
+    }
+
+    /** Whether the line at {@code index} is a title that only looks like a header. */
+    private static boolean hasHeaderBelow(List<String> lines, int index) {
+        return lines.stream()
+                .limit(MOST_ABOVE_HEADER)
+                .skip(index + 1L)
+                .anyMatch(line -> HeadedTable.under(line).isPresent());
+    }
+
+    /** Whether it is {@code IP HOSTNAME} above lines of {@code /etc/hosts}, which can have any number of names. */
+    private static boolean isHeaderOfHosts(List<String> lines, int index) {
+        return words(lines.get(index)).stream()
+                        .map(TableHeading::of)
+                        .toList()
+                        .equals(List.of(TableHeading.ADDRESS, TableHeading.HOST))
+                && TableCells.of(lines.get(index)).separator() == ' ';
+    }
+
+    /** Adds the member in a line of a table without a header, or else why there is none. */
+    static void take(String line, int number, List<NodeSpec> members, List<String> mistakes) {
+        List<String> words = words(line);
+        if (words.isEmpty() || isHeading(words)) {
+            return;
+        }
+        if (isOfThisMachine(words)) {
+            mistakes.add("line " + number + " was left out: " + words.getFirst()
+                    + " is each host's own address, or that of many");
+            return;
+        }
+        Optional<NodeSpec> member = beginsWithAddress(words) ? named(words) : member(words);
+        member.ifPresentOrElse(
+                members::add,
+                () -> mistakes.add(
+                        "line " + number + " is not \"NAME ADDRESS [HOST]\": " + SoundMembers.shortened(line.strip())));
+    }
+
+    /** A warning if the second column has a public address and the third a private one. */
+    private static List<String> swapped(List<NodeSpec> members) {
+        return members.stream()
+                .filter(member ->
+                        TableColumns.isIpAddress(member.address()) && !TableColumns.isPrivate(member.address()))
+                .filter(member -> TableColumns.isPrivate(member.sshHost()))
+                .limit(1)
+                .map(member ->
+                        "Warning: %s will listen on %s, not on the private address %s; to change that, add the header name,public_ip,private_ip"
+                                .formatted(member.name(), member.address(), member.sshHost()))
+                .toList();
     }
 
     private static List<String> words(String line) {
         int comment = line.indexOf('#');
         String kept = comment < 0 ? line : line.substring(0, comment);
-        return Arrays.stream(kept.split("[\\s|,;]+"))
-                .map(word -> word.replaceAll("^([\"'])(.*)\\1$", "$2"))
-                .filter(word -> !word.isEmpty() && !word.matches("[-+=:]+"))
+        return SEPARATORS
+                .splitAsStream(kept)
+                .map(word -> QUOTED.matcher(word).replaceAll("$2"))
+                .filter(word -> !word.isEmpty() && !DRAWN.matcher(word).matches())
                 .toList();
     }
 
@@ -137,7 +193,7 @@ public final class HostTable {
     }
 
     /** Whether {@code text} is an address with a dot or a colon. A word without either is more likely prose. */
-    private static boolean isFullAddress(String text) {
+    static boolean isFullAddress(String text) {
         return SoundMembers.isAddress(text) && text.matches(".*[.:].*");
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.model.spec.source;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import dev.quorate.model.spec.file.MemberAddress;
 import java.util.List;
 import java.util.Optional;
@@ -24,20 +25,21 @@ public final class ImportFormats {
     }
 
     /** The beginning of a block in an ssh_config. A table of hosts has no such lines. */
-    private static final Pattern SSH_CONFIG = Pattern.compile("(?im)^\\s*(Host|Match)\\s+\\S.*$");
+    private static final Pattern SSH_CONFIG = Pattern.compile("(?im)^\\h*+(Host|Match)\\h++\\S.*$");
 
     private static final Pattern SSH_SETTING =
-            Pattern.compile("(?im)^\\s*(HostName|User|Port|IdentityFile|ProxyJump|ProxyCommand|Include)[\\s=]+\\S.*$");
+            Pattern.compile("(?im)^\\h*+(HostName|User|Port|IdentityFile|ProxyJump|ProxyCommand|Include)[\\s=]+\\S.*$");
 
     /**
-     * The members that {@code text} describes.
+     * The members that {@code saved} describes.
      *
      * @param source what the text is called in messages
      * @param kind the format; guessed if empty
      * @param group the group to read from an Ansible inventory
      * @throws OperatorException if the format is not recognized or the text cannot be read
      */
-    public static Imported read(String source, String text, Optional<Kind> kind, Optional<String> group) {
+    public static Imported read(String source, String saved, Optional<Kind> kind, Optional<String> group) {
+        String text = TextFile.withoutInvisible(saved);
         return switch (kind.orElseGet(() -> guess(source, text))) {
             case HCLOUD -> HcloudServers.parse(text);
             case ANSIBLE -> AnsibleInventory.parse(source, text, group);

@@ -45,6 +45,9 @@ public final class InventoryFuzzer implements Fuzzer {
               - ID:\t4
                 IP:\t10.0.0.2
             """,
+            "Zone;Public IP;\"a\nb\";Private IP;name;ssh_port\nr1;198.51.100.1;\"c;\nd\";10.1.0.1;a;22\n",
+            "NAME  NOTE  INTERNAL-IP  EXTERNAL-IP\na     b c   10.1.0.1     <none>\n",
+            "[etcd]\na[1:2].example:22 ansible_user=a\\ b\n[fd00::1]:22\n[etcd:vars]\nansible_port=2 # c\n",
             "127.0.0.1 localhost\n10.1.1.10 etcd1.example etcd1\nfd00::1 etcd2\n",
             "| name | address |\n|---|---|\n| a | 10.0.0.1 |\n| b | b.example | host |\n",
             """
