@@ -203,7 +203,12 @@ public final class SharedServices implements AutoCloseable {
 
     /** Runs changes that need only the endpoints of the session's cluster. */
     public ApiOperationRunner apiOperations() {
-        return new ApiOperationRunner(sessions(), connections(), home(), operationTools(), auditor());
+        return new ApiOperationRunner(
+                sessions(),
+                connections(),
+                new ApiOperationRunner.Clusters(home(), clusterHosts()),
+                operationTools(),
+                auditor());
     }
 
     public Passphrases passphrases() {

@@ -51,6 +51,14 @@ public interface ClusterOperation {
         return false;
     }
 
+    /**
+     * Whether it rescues a cluster that cannot serve its clients. It then takes the lock for changes from any console that is
+     * not running a recovery itself.
+     */
+    default boolean isRecovery() {
+        return false;
+    }
+
     /** What decides the result although the plan does not show it, without secrets. It is part of the {@link PlanHash}. */
     default String inputs() {
         return "";

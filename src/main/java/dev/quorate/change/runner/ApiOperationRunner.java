@@ -2,8 +2,12 @@ package dev.quorate.change.runner;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.KeptClients;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.home.ClusterLock;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.change.hosts.ClusterHosts.Hosts;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ApiOperation;
 import dev.quorate.change.operation.OperationTools;
@@ -12,10 +16,15 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanProgress;
+import dev.quorate.kernel.plan.PlanQuestions;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.StepGate;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.ClusterFiles;
 import dev.quorate.session.Connections;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Session;
@@ -27,7 +36,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs changes that need only the endpoints of the session's cluster. Dry run, confirmation and progress work as in
- * {@link OperationRunner}.
+ * {@link OperationRunner}. If the cluster has a cluster file, they take the {@link ChangeLock} on those of its hosts that can be
+ * reached; while etcd has an alarm, as a recovery.
  */
 public final class ApiOperationRunner {
 
@@ -38,12 +48,17 @@ public final class ApiOperationRunner {
     private final QuorateHome home;
     private final OperationTools tools;
     private final Auditor auditor;
+    private final ClusterHosts hosts;
+
+    /** Where the clusters are kept that this console knows, and how it connects to their hosts. */
+    public record Clusters(QuorateHome home, ClusterHosts hosts) {}
 
     public ApiOperationRunner(
-            Sessions sessions, Connections connections, QuorateHome home, OperationTools tools, Auditor auditor) {
+            Sessions sessions, Connections connections, Clusters clusters, OperationTools tools, Auditor auditor) {
         this.sessions = sessions;
         this.connections = connections;
-        this.home = home;
+        this.home = clusters.home();
+        this.hosts = clusters.hosts();
         this.tools = tools;
         this.auditor = auditor;
     }
@@ -52,7 +67,7 @@ public final class ApiOperationRunner {
      * Runs {@code operation}. {@code --dry-run} only shows the plan, {@code --yes} runs it without asking.
      *
      * @return what was done or, in a dry run, would be done
-     * @throws dev.quorate.base.failure.OperatorException if something is in the way, a step fails, or the operator does not
+     * @throws OperatorException if something is in the way, a step fails, or the operator does not
      *     agree
      */
     public PlanReport run(Invocation line, ApiOperation operation) throws Exception {
@@ -72,11 +87,15 @@ public final class ApiOperationRunner {
                 report.requireClearAsShown();
                 return report;
             }
+            LockKind kind = state.alarms().isEmpty() ? LockKind.CHANGE : LockKind.RECOVERY;
+            Optional<LockRequest> lock = session.cluster()
+                    .flatMap(this::known)
+                    .map(known -> new LockRequest(line, known, operation.name(), kind, tools));
             return ClusterLock.during(
                     home(session.cluster(), state),
                     operation.name(),
                     tools.clock(),
-                    () -> runAlone(line, agreement, plan));
+                    () -> runAlone(line, agreement, plan, lock));
         }
     }
 
@@ -88,7 +107,19 @@ public final class ApiOperationRunner {
         return new ClusterHome(name.map(home::cluster).orElseGet(() -> home.seen(state.clusterId())));
     }
 
-    private PlanReport runAlone(Invocation line, Agreement agreement, Supplier<Plan> plan) {
+    /** Empty if there is no cluster file that can be used: these operations must work without one. */
+    private Optional<KnownCluster> known(String name) {
+        ClusterFiles files = new ClusterFiles(home.clusters());
+        try {
+            return files.has(name)
+                    ? Optional.of(KnownCluster.of(ClusterFile.read(files.of(name)), home))
+                    : Optional.empty();
+        } catch (OperatorException _) {
+            return Optional.empty();
+        }
+    }
+
+    private PlanReport runAlone(Invocation line, Agreement agreement, Supplier<Plan> plan, Optional<LockRequest> lock) {
         if (agreement.isNeeded()) {
             PlanReport agreed = agreement.on(() -> preview(plan.get()));
             if (agreed.settled()) {
@@ -96,10 +127,21 @@ public final class ApiOperationRunner {
                 return agreed;
             }
         }
+        if (lock.isEmpty()) {
+            return change(line, plan.get(), StepGate.OPEN);
+        }
+        ClusterSpec spec = lock.get().cluster().spec();
+        try (Hosts open = hosts.open(spec);
+                ChangeLock held = new ChangeLock(spec.name())) {
+            lock.get().take(held, open, _ -> true);
+            return change(line, plan.get(), held);
+        }
+    }
+
+    private PlanReport change(Invocation line, Plan plan, StepGate gate) {
         try (PlanProgress progress = new PlanProgress(line::note, tools.working())) {
-            return runner().run(
-                            plan.get(),
-                            auditor.plan(sessions.current().shownName()).and(progress));
+            PlanListener listener = auditor.plan(sessions.current().shownName()).and(progress);
+            return runner().run(plan, listener, PlanQuestions.NONE, gate);
         }
     }
 

@@ -39,23 +39,44 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
         outcomes = List.copyOf(outcomes);
     }
 
-    /**
-     * Inspects the hosts of {@code operation}: whether they run commands, and whether they pass the operation's own
-     * check.
-     */
-    static HostSurvey of(
+    /** Finds out whether the hosts of {@code operation} run commands. */
+    static HostSurvey reach(
             PlanRunner runner,
             KnownCluster cluster,
             ClusterOperation operation,
             List<NodeLayout> all,
             PlanListener listener) {
-        List<NodeSpec> about = operation.hosts(cluster.spec());
-        List<NodeLayout> members =
-                all.stream().filter(layout -> about.contains(layout.member())).toList();
-        HostSurvey reached = new HostSurvey(members, List.of(), List.of())
+        return new HostSurvey(of(operation.hosts(cluster.spec()), all), List.of(), List.of())
                 .with(runner, listener, layout -> Optional.of(new ReachHost(layout.host())), "connect to hosts");
-        Set<String> unreachable = reached.obstacles().targets();
-        return reached.with(runner, listener, layout -> operation.check(layout, unreachable), "check hosts");
+    }
+
+    /**
+     * Adds the operation's own check of the hosts that were reached.
+     *
+     * @param all the members as they are now
+     */
+    HostSurvey check(PlanRunner runner, ClusterOperation operation, List<NodeLayout> all, PlanListener listener) {
+        Set<String> unreachable = obstacles().targets();
+        return new HostSurvey(of(specs(members), all), stages, outcomes)
+                .with(runner, listener, layout -> operation.check(layout, unreachable), "check hosts");
+    }
+
+    private static List<NodeLayout> of(List<NodeSpec> wanted, List<NodeLayout> all) {
+        return all.stream().filter(layout -> wanted.contains(layout.member())).toList();
+    }
+
+    private static List<NodeSpec> specs(List<NodeLayout> layouts) {
+        return layouts.stream().map(NodeLayout::member).toList();
+    }
+
+    /** Whether the host of {@code member} was inspected. */
+    boolean covers(NodeSpec member) {
+        return specs(members).contains(member);
+    }
+
+    /** Whether the host of {@code member} was inspected and can be worked on. */
+    boolean isFit(NodeSpec member) {
+        return specs(fit()).contains(member);
     }
 
     /** Adds the results of {@code check} for each host that has passed so far. */

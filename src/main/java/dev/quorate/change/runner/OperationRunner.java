@@ -47,8 +47,16 @@ public final class OperationRunner {
     private static final int HOSTS_AT_ONCE = 16;
 
     /** Receives the progress and the questions of a running plan. */
-    private record Dialogue(
-            PlanListener listener, PlanQuestions questions, Function<OperationContext, StepGate> gate) {}
+    private record Dialogue(PlanListener listener, PlanQuestions questions) {}
+
+    /**
+     * What decides whether a plan may start and go on.
+     *
+     * @param begin runs when the lock is held
+     */
+    private record Control(Optional<LockRequest> lock, Runnable begin, Function<OperationContext, StepGate> gate) {
+        static final Control NONE = new Control(Optional.empty(), () -> {}, _ -> StepGate.OPEN);
+    }
 
     private final ClusterHosts hosts;
     private final OperationTools tools;
@@ -69,7 +77,7 @@ public final class OperationRunner {
      *     everything else is done
      */
     public void run(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
-        run(line, cluster, operation, _ -> StepGate.OPEN);
+        run(line, cluster, operation, LockKind.CHANGE, _ -> StepGate.OPEN);
     }
 
     /** Returns what was done or, in a dry run, would be done. */
@@ -77,27 +85,27 @@ public final class OperationRunner {
             Invocation line,
             KnownCluster cluster,
             ClusterOperation operation,
+            LockKind kind,
             Function<OperationContext, StepGate> gate)
             throws Exception {
+        LockRequest lock = new LockRequest(
+                line, cluster, operation.name(), operation.isRecovery() ? LockKind.RECOVERY : kind, tools);
         try {
-            return runOrShow(line, cluster, operation, gate);
+            return runOrShow(
+                    line, cluster, operation, new Control(Optional.of(lock), () -> operation.begin(cluster), gate));
         } catch (OperatorException e) {
             throw operation.explained(e);
         }
     }
 
-    private PlanReport runOrShow(
-            Invocation line,
-            KnownCluster cluster,
-            ClusterOperation operation,
-            Function<OperationContext, StepGate> gate)
+    private PlanReport runOrShow(Invocation line, KnownCluster cluster, ClusterOperation operation, Control control)
             throws Exception {
         if (operation.asks()) {
             Agreement.requireApprovable(line.command());
         }
         String timestamp = tools.timestamp();
         if (line.dryRun()) {
-            PlanReport found = preview(cluster, operation, timestamp);
+            PlanReport found = preview(cluster, operation, timestamp, Control.NONE);
             line.print(
                     line.command().flags().contains(PlanHash.APPROVE)
                             ? Agreement.of(line, cluster, operation).view(found)
@@ -109,35 +117,30 @@ public final class OperationRunner {
                 cluster.home(),
                 operation.name(),
                 tools.clock(),
-                () -> runAlone(line, cluster, operation, timestamp, gate));
+                () -> runAlone(line, cluster, operation, timestamp, control));
         operation.done(line, cluster, report);
         report.requireClear();
         return report;
     }
 
     private PlanReport runAlone(
-            Invocation line,
-            KnownCluster cluster,
-            ClusterOperation operation,
-            String timestamp,
-            Function<OperationContext, StepGate> gate) {
+            Invocation line, KnownCluster cluster, ClusterOperation operation, String timestamp, Control control) {
         if (operation.isAgreed() || (!operation.asks() && !line.given(PlanHash.APPROVE))) {
-            operation.begin(cluster);
             return change(
-                    cluster, operation, timestamp, new Dialogue(new PlanLog(line::note), PlanQuestions.NONE, gate));
+                    cluster, operation, timestamp, new Dialogue(new PlanLog(line::note), PlanQuestions.NONE), control);
         }
         try (PlanProgress progress = new PlanProgress(line::note, tools.working())) {
             Agreement agreement = Agreement.of(line, cluster, operation);
             if (agreement.isNeeded()) {
-                PlanReport agreed = agreement.on(() -> preview(cluster, operation, timestamp));
+                PlanReport agreed = agreement.on(() -> preview(cluster, operation, timestamp, control));
                 if (agreed.settled()) {
                     operation.begin(cluster);
                     progress.nothingToDo(agreed);
                     return agreed;
                 }
             }
-            operation.begin(cluster);
-            return change(cluster, operation, timestamp, new Dialogue(progress, question -> ask(line, question), gate));
+            return change(
+                    cluster, operation, timestamp, new Dialogue(progress, question -> ask(line, question)), control);
         }
     }
 
@@ -168,16 +171,18 @@ public final class OperationRunner {
 
     /** Returns what {@code operation} would do. Changes nothing. */
     public PlanReport preview(KnownCluster cluster, ClusterOperation operation) {
-        return preview(cluster, operation, tools.timestamp());
+        return preview(cluster, operation, tools.timestamp(), Control.NONE);
     }
 
-    private PlanReport preview(KnownCluster cluster, ClusterOperation operation, String timestamp) {
+    private PlanReport preview(KnownCluster cluster, ClusterOperation operation, String timestamp, Control control) {
         try (Hosts open = hosts.open(cluster.spec());
                 KeptClients clients = KeptClients.forDryRun(tools.clients())) {
             Function<NodeSpec, Host> readOnly = member -> new ReadOnlyHost(open.of(member));
             List<NodeLayout> members = cluster.layouts(readOnly);
             PlanRunner runner = new PlanRunner(tools.clock(), HOSTS_AT_ONCE);
-            HostSurvey survey = HostSurvey.of(runner, cluster, operation, members, PlanListener.NONE);
+            HostSurvey reached = HostSurvey.reach(runner, cluster, operation, members, PlanListener.NONE);
+            control.lock().ifPresent(request -> request.requireFree(open, reached::isFit));
+            HostSurvey survey = reached.check(runner, operation, members, PlanListener.NONE);
             if (survey.allOut()) {
                 return survey.before(PlanReport.NOTHING);
             }
@@ -198,18 +203,23 @@ public final class OperationRunner {
      * them; the report lists them.
      */
     public PlanReport change(KnownCluster cluster, ClusterOperation operation, PlanListener listener) {
-        return change(
-                cluster, operation, tools.timestamp(), new Dialogue(listener, PlanQuestions.NONE, _ -> StepGate.OPEN));
+        return change(cluster, operation, tools.timestamp(), new Dialogue(listener, PlanQuestions.NONE), Control.NONE);
     }
 
-    private PlanReport change(KnownCluster cluster, ClusterOperation operation, String timestamp, Dialogue operator) {
+    private PlanReport change(
+            KnownCluster cluster, ClusterOperation operation, String timestamp, Dialogue operator, Control control) {
         try (Hosts open = hosts.open(cluster.spec());
-                KeptClients clients = new KeptClients(tools.clients())) {
+                KeptClients clients = new KeptClients(tools.clients());
+                ChangeLock lock = new ChangeLock(cluster.spec().name())) {
             PlanAudit audit = auditor.plan(cluster.spec().name());
             Function<NodeSpec, Host> audited = member -> audit.audited(open.of(member));
-            List<NodeLayout> members = cluster.layouts(audited);
             PlanRunner runner = new PlanRunner(tools.clock(), HOSTS_AT_ONCE);
-            HostSurvey survey = HostSurvey.of(runner, cluster, operation, members, operator.listener())
+            HostSurvey reached =
+                    HostSurvey.reach(runner, cluster, operation, cluster.layouts(audited), operator.listener());
+            control.lock().ifPresent(request -> request.take(lock, open, member -> locks(member, reached, operation)));
+            control.begin().run();
+            List<NodeLayout> members = cluster.layouts(audited);
+            HostSurvey survey = reached.check(runner, operation, members, operator.listener())
                     .require(member -> operation.needs(member, cluster));
             OperationContext context = new OperationContext(
                     cluster, members, survey.fit(), audited, with(clients, cluster), saved, timestamp);
@@ -217,8 +227,16 @@ public final class OperationRunner {
                     plan(operation, context),
                     audit.and(operator.listener()),
                     operator.questions(),
-                    operator.gate().apply(context)));
+                    lock.and(control.gate().apply(context))));
         }
+    }
+
+    /**
+     * An operation on some hosts locks the others too, or two such operations would not meet. A recovery does not wait for hosts
+     * that it leaves out.
+     */
+    private static boolean locks(NodeSpec member, HostSurvey reached, ClusterOperation operation) {
+        return reached.covers(member) ? reached.isFit(member) : !operation.isRecovery();
     }
 
     /** Works on the records of a rolling change. Takes no lock: the console that runs the change may hold it. */

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /**
  * Runs the operations of one command so that any console can pause, abort or continue them. The command is recorded on the hosts
  * before its first change. The record is read again before each operation and before each member is restarted: the command stops
- * there if it was paused or aborted, or if another console has taken it over. So a killed console leaves no lock behind.
+ * there if it was paused or aborted, or if another console has taken it over.
  */
 public final class RollingChange {
     private final OperationRunner operations;
@@ -51,7 +51,7 @@ public final class RollingChange {
     public PlanReport run(Invocation line, KnownCluster cluster, ClusterOperation operation, boolean last)
             throws Exception {
         if (cluster.isNew() || line.dryRun()) {
-            return operations.run(line, cluster, operation, _ -> StepGate.OPEN);
+            return operations.run(line, cluster, operation, LockKind.CHANGE, _ -> StepGate.OPEN);
         }
         PlanReport report = runRecorded(line, cluster, operation);
         if (last) {
@@ -62,8 +62,9 @@ public final class RollingChange {
 
     private PlanReport runRecorded(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
         AtomicBoolean begun = new AtomicBoolean();
+        LockKind kind = order.resumed() ? LockKind.RESUMED : LockKind.ROLLING;
         try {
-            return operations.run(line, cluster, operation, context -> {
+            return operations.run(line, cluster, operation, kind, context -> {
                 begun.set(true);
                 return new Gate(line, context);
             });

@@ -3,10 +3,14 @@
  *
  * <p>If a host has changed by the time the operator answers, the new plan is shown and must be confirmed.
  *
- * <p>Only one console at a time can change a cluster: it holds a kernel lock on a file next to the cluster file, which is
- * released when the console ends, however it ends. There is no lock on hosts, because one left behind by a broken connection
- * would block the console that comes to repair things. Instead, a {@link dev.quorate.change.runner.RollingChange} is
- * recorded there, and any console can pause it, abort it or take it over.
+ * <p>Only one console at a time can change a cluster. Consoles that share the cluster's folder are kept apart by a kernel lock
+ * on a file in it. All others are kept apart by a lease on the hosts, {@link dev.quorate.change.runner.ChangeLock}, which is
+ * taken only after the operator has agreed. A lease in etcd would fail when it is needed most: without a quorum, with an alarm,
+ * with expired certificates, and during a restore. It would also need a role that may write, and would show in the revisions,
+ * watches and snapshots of the cluster's users.
+ *
+ * <p>A {@link dev.quorate.change.runner.RollingChange} is also recorded on the hosts. Unlike the lock, its record outlasts the
+ * console, so that any console can pause it, abort it or take it over.
  */
 @NullMarked
 package dev.quorate.change.runner;

@@ -127,7 +127,10 @@ class OperationRunnerTest {
                 """);
         ClusterSpec spec = document.spec();
         cluster = new KnownCluster(document, spec, new ClusterHome(home.resolve("prod")));
-        spec.members().forEach(member -> hosts.put(member.name(), new FakeHost(member.name()).answering("true", "")));
+        spec.members()
+                .forEach(member -> hosts.put(
+                        member.name(),
+                        new FakeHost(member.name()).answering("true", "").answeringBeginning("sh -c", "own")));
     }
 
     @Test
@@ -352,7 +355,7 @@ class OperationRunnerTest {
     }
 
     private OperationRunner runner() {
-        Host here = new FakeHost("this machine");
+        Host here = new FakeHost("this machine").answering("uname -n", "laptop");
         OperationTools tools = new OperationTools(
                 here,
                 new EtcdBinaries(here, Map.of("HOME", home.toString())),

@@ -27,6 +27,11 @@ import java.util.function.Supplier;
  */
 record RecoverAuthentication(Supplier<String> password, PassphraseSource passphrases) implements ClusterOperation {
     @Override
+    public boolean isRecovery() {
+        return true;
+    }
+
+    @Override
     public String name() {
         return "recover auth";
     }

@@ -40,6 +40,11 @@ import java.util.Set;
 record RecoverCertificates(boolean newAuthority, PassphraseSource passphrases, Clock clock)
         implements ClusterOperation {
     @Override
+    public boolean isRecovery() {
+        return true;
+    }
+
+    @Override
     public String name() {
         return "recover certificates";
     }

@@ -22,6 +22,11 @@ interface RecoveryOperation extends ClusterOperation {
     }
 
     @Override
+    default boolean isRecovery() {
+        return true;
+    }
+
+    @Override
     default List<NodeSpec> hosts(ClusterSpec spec) {
         return recovery().members(spec);
     }

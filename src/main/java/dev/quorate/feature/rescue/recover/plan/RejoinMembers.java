@@ -55,6 +55,11 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
     }
 
     @Override
+    public boolean isRecovery() {
+        return true;
+    }
+
+    @Override
     public String name() {
         return ForceNewCluster.NAME;
     }

@@ -1,0 +1,223 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.runner.HostLock.Answer;
+import dev.quorate.change.runner.HostLock.Free;
+import dev.quorate.change.runner.HostLock.Held;
+import dev.quorate.change.runner.HostLock.Own;
+import dev.quorate.change.runner.HostLock.Unknown;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepGate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Keeps consoles on different machines from changing a cluster at the same time. It is a lease on every host that can be
+ * reached, so two consoles exclude each other if they reach one host in common. It needs no majority and nothing of etcd.
+ */
+final class ChangeLock implements StepGate, AutoCloseable {
+
+    /** With the time that a last renewal may be under way, the lock of a dead console ends within 30 s. */
+    static final Duration LEASE = Duration.ofSeconds(25);
+
+    private static final int RENEWALS_PER_LEASE = 5;
+    private static final ParallelWork HOSTS = new ParallelWork(16);
+
+    private final String cluster;
+    private final List<Copy> copies = new CopyOnWriteArrayList<>();
+    private final List<ExecutorService> renewals = new ArrayList<>();
+    private volatile long confirmations;
+
+    /** The lock on one host, with the last answer of that host. */
+    private static final class Copy {
+        final HostLock lock;
+        volatile Answer state;
+
+        Copy(HostLock lock, Answer state) {
+            this.lock = lock;
+            this.state = state;
+        }
+
+        Answer renew() throws InterruptedException {
+            Answer answer = lock.renew();
+            state = answer;
+            return answer;
+        }
+
+        boolean answers() {
+            return !(state instanceof Unknown);
+        }
+    }
+
+    /** Holds nothing until it is taken. */
+    ChangeLock(String cluster) {
+        this.cluster = cluster;
+    }
+
+    /**
+     * Only looks, so that nobody is asked to confirm a plan that cannot run.
+     *
+     * @throws OperatorException if another console holds the lock
+     */
+    void requireFree(List<HostLock> hosts) throws InterruptedException {
+        refuseIfHeld(HOSTS.all(hosts, HostLock::look));
+    }
+
+    /**
+     * Takes the lock and renews it until it is closed. The first host that answers decides between two consoles that start
+     * together, so all consoles must list the hosts in the same order.
+     *
+     * @throws OperatorException if another console holds the lock
+     */
+    void take(List<HostLock> hosts, Consumer<String> notes) throws InterruptedException {
+        List<Answer> answers = new ArrayList<>();
+        while (copies.isEmpty() && answers.size() < hosts.size()) {
+            answers.add(take(hosts.get(answers.size())));
+            refuseIfHeld(answers);
+        }
+        answers.addAll(HOSTS.all(hosts.subList(answers.size(), hosts.size()), this::take));
+        refuseIfHeld(answers);
+        for (Copy copy : copies) { // a thread for each, so that a dead host does not delay the others
+            Duration pause = copy.lock.lease().dividedBy(RENEWALS_PER_LEASE);
+            renewals.add(Daemons.every(pause, "change lock", () -> renewQuietly(copy)));
+        }
+        remark(answers).ifPresent(notes);
+    }
+
+    private Answer take(HostLock host) throws InterruptedException {
+        Answer answer = host.take();
+        if (answer instanceof Own) {
+            copies.add(new Copy(host, answer));
+        }
+        return answer;
+    }
+
+    private Optional<String> remark(List<Answer> answers) {
+        if (copies.isEmpty()) {
+            return first(answers, Unknown.class, _ -> true)
+                    .map(unknown -> "warning: other consoles are not locked out: "
+                            + unknown.failure().what());
+        }
+        return first(answers, Own.class, own -> !own.former().isEmpty())
+                .map(own -> "took the lock from %s; if that console still runs, it stops before its next step"
+                        .formatted(own.former()));
+    }
+
+    private void refuseIfHeld(List<Answer> answers) {
+        first(answers, Held.class, _ -> true).ifPresent(held -> {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "another console is changing %s: %s".formatted(cluster, held.holder()),
+                    "wait until it ends, then try again; if that console has died, its lock ends within 30 s");
+        });
+    }
+
+    private static void renewQuietly(Copy copy) {
+        try {
+            copy.renew();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Asks the hosts, because no clock of this machine shows how long it was suspended. Steps that start together share one
+     * answer.
+     *
+     * @throws OperatorException if this console no longer holds the lock
+     */
+    @Override
+    public void before(Step step) throws InterruptedException {
+        if (!step.changes() || copies.isEmpty()) {
+            return;
+        }
+        long seen = confirmations;
+        synchronized (this) {
+            if (confirmations == seen) {
+                confirm();
+                confirmations = seen + 1;
+            }
+        }
+    }
+
+    /** A gate that checks this lock, and then {@code next}. */
+    StepGate and(StepGate next) {
+        return step -> {
+            before(step);
+            next.before(step);
+        };
+    }
+
+    /**
+     * A console that takes the lock replaces it on all hosts. So one host that still has it shows that it was not lost, and
+     * those without it have rebooted.
+     */
+    private void confirm() throws InterruptedException {
+        List<Answer> answers = HOSTS.all(copies(Copy::answers), Copy::renew);
+        if (answers.stream().noneMatch(Own.class::isInstance)) {
+            answers = HOSTS.all(copies, Copy::renew);
+        }
+        stopIfHeld(answers);
+        if (answers.stream().noneMatch(Own.class::isInstance)) {
+            throw new OperatorException(loss(answers));
+        }
+        stopIfHeld(HOSTS.all(copies(copy -> copy.state instanceof Free), copy -> copy.lock.take()));
+    }
+
+    private void stopIfHeld(List<Answer> answers) {
+        first(answers, Held.class, _ -> true).ifPresent(held -> {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the lock on %s was taken over by %s".formatted(cluster, held.holder()),
+                    "wait until that ends, and check the cluster: status");
+        });
+    }
+
+    private Failure loss(List<Answer> answers) {
+        return first(answers, Unknown.class, _ -> answers.stream().noneMatch(Free.class::isInstance))
+                .map(Unknown::failure)
+                .orElseGet(() -> new Failure(
+                        "the lock on %s is lost: another console has had it, or the hosts were rebooted"
+                                .formatted(cluster),
+                        "check the cluster: status",
+                        ExitCode.ERROR));
+    }
+
+    private List<Copy> copies(Predicate<Copy> wanted) {
+        return copies.stream().filter(wanted).toList();
+    }
+
+    private static <T extends Answer> Optional<T> first(List<Answer> answers, Class<T> type, Predicate<T> wanted) {
+        return answers.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .filter(wanted)
+                .findFirst();
+    }
+
+    /** Releases the lock, also after Ctrl-C. On a host that does not answer, it ends by itself. */
+    @Override
+    public void close() {
+        renewals.forEach(ExecutorService::shutdown);
+        boolean interrupted = Thread.interrupted();
+        try {
+            HOSTS.all(copies(Copy::answers), copy -> copy.lock.release());
+        } catch (InterruptedException e) {
+            interrupted = true;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts.Hosts;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Gets the {@link ChangeLock} for a line. Members that are processes of this machine need none: they are in the cluster's
+ * folder, which has a lock of its own.
+ *
+ * @param operation its name
+ */
+record LockRequest(Invocation line, KnownCluster cluster, String operation, LockKind kind, OperationTools tools) {
+
+    /** @throws OperatorException if another console holds the lock on the host of one of {@code members} */
+    void requireFree(Hosts open, Predicate<NodeSpec> members) {
+        try (ChangeLock lock = new ChangeLock(cluster.spec().name())) {
+            lock.requireFree(locks(open, members));
+        } catch (InterruptedException e) {
+            throw new OperatorException(Failure.INTERRUPTION, e);
+        }
+    }
+
+    /** @throws OperatorException if another console holds the lock on the host of one of {@code members} */
+    void take(ChangeLock lock, Hosts open, Predicate<NodeSpec> members) {
+        try {
+            lock.take(locks(open, members), line::note);
+        } catch (InterruptedException e) {
+            throw new OperatorException(Failure.INTERRUPTION, e);
+        }
+    }
+
+    /** In the order of the members' names, which is the same in every cluster file. */
+    private List<HostLock> locks(Hosts open, Predicate<NodeSpec> members) throws InterruptedException {
+        if (!cluster.spec().service().onHosts()) {
+            return List.of();
+        }
+        LockClaim claim = LockClaim.of(change(), kind, cluster.home(), tools);
+        return cluster.spec().members().stream()
+                .filter(members)
+                .sorted(Comparator.comparing(NodeSpec::name))
+                .map(member ->
+                        new HostLock(open.of(member), cluster.spec().service().unit(), claim, ChangeLock.LEASE))
+                .toList();
+    }
+
+    /** Not the whole line, which may contain secrets. */
+    private String change() {
+        return line.command().arguments().contains(MemberChanges.MEMBER)
+                ? operation + " " + line.get(MemberChanges.MEMBER)
+                : operation;
+    }
+}
