@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,14 +13,24 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A directory with state of a member, and the directories that a recovery creates for it on the same file system, so that a
- * rename moves data between them. The directory itself stays, with its owner, mode and label.
+ * A directory with state of a member, and the directories that are created for it on the same file system, so that a rename
+ * moves data between them. A mount point, or the target of a link, stays where it is: only its content is moved or deleted.
  *
- * @param mounted whether it is a mount point: then the other directories are inside it
+ * @param path where the directory really is
  * @param mark a timestamp, part of the new names
  */
-public record MemberStorage(Path path, boolean mounted, String mark) {
+public record MemberStorage(Node node, Path path, Kind kind, String mark) {
 
+    /** How the member's path leads to the directory. */
+    public enum Kind {
+        PLAIN,
+        LINKED,
+        /** A mount point, or a link to one. The other directories are inside it. */
+        MOUNTED
+    }
+
+    private static final ShellScript MOVE = ShellScript.file("move-content", "move the data aside");
+    private static final String GIVE = "chown -hR root:root -- \"$1\" && chmod u+rwX,go= -- \"$1\"";
     private static final Set<String> OF_THE_FILE_SYSTEM = Set.of("lost+found");
     private static final String PARKED = ".parked-";
     private static final String RESTORED = ".restored-";
@@ -33,9 +44,26 @@ public record MemberStorage(Path path, boolean mounted, String mark) {
             boolean mounted = node.host()
                     .run(ShellCommand.reads("mountpoint", "-q", real))
                     .succeeded();
-            directories.add(new MemberStorage(real, mounted, mark));
+            Kind unmounted = real.equals(path) ? Kind.PLAIN : Kind.LINKED;
+            directories.add(new MemberStorage(node, real, mounted ? Kind.MOUNTED : unmounted, mark));
         }
         return directories;
+    }
+
+    /** A file or a directory of the member that is known to be neither a mount point nor a link to follow. */
+    public static MemberStorage plain(Node node, Path path, String mark) {
+        return new MemberStorage(node, path, Kind.PLAIN, mark);
+    }
+
+    /** Those of {@link #of} that have state. */
+    public static List<MemberStorage> filled(Node node, String mark) throws InterruptedException {
+        List<MemberStorage> filled = new ArrayList<>();
+        for (MemberStorage storage : of(node, mark)) {
+            if (!storage.state().isEmpty()) {
+                filled.add(storage);
+            }
+        }
+        return filled;
     }
 
     /** The directory that {@code path} leads to: next to a symbolic link, there may be another file system. */
@@ -44,7 +72,7 @@ public record MemberStorage(Path path, boolean mounted, String mark) {
         if (facts.filter(found -> found.kind() == FileFacts.Kind.LINK).isEmpty()) {
             return path;
         }
-        CommandResult target = host.run(ShellCommand.reads("readlink", "-f", "--", path));
+        CommandResult target = host.run(ShellCommand.reads("readlink", "-m", "--", path));
         return Path.of(target.orThrow().text().strip());
     }
 
@@ -64,7 +92,74 @@ public record MemberStorage(Path path, boolean mounted, String mark) {
     }
 
     private Path beside(String sign) {
-        return mounted ? path.resolve(sign + mark) : path.resolveSibling(path.getFileName() + sign + mark);
+        return kind == Kind.MOUNTED ? path.resolve(sign + mark) : path.resolveSibling(path.getFileName() + sign + mark);
+    }
+
+    /** The entries that are state of the member. */
+    public List<String> state() throws InterruptedException {
+        return node.host().files().list(path).stream()
+                .filter(MemberStorage::isState)
+                .toList();
+    }
+
+    /** The changes of {@link #park}, as a plan shows them. */
+    public List<String> parkingChanges() {
+        String move = kind == Kind.PLAIN
+                ? "rename " + path + " to " + parked()
+                : "move the content of " + path + " to " + parked();
+        return node.owner().isPresent()
+                ? List.of(move, "chown -R root:root " + parked() + ", for root alone")
+                : List.of(move);
+    }
+
+    /**
+     * Moves the state aside, where only root can read it: its owner may be removed later, and the next account with the same
+     * id would own it. Files of the user who runs the console keep their owner.
+     */
+    public void park() throws InterruptedException {
+        if (kind == Kind.PLAIN) {
+            node.host().files().rename(path, parked());
+        } else {
+            Object[] words =
+                    Stream.concat(Stream.of(path, parked()), state().stream()).toArray();
+            node.host().run(MOVE.changes(words)).orThrow();
+        }
+        if (node.owner().isPresent()) {
+            node.host().run(giving(parked())).orThrow();
+        }
+    }
+
+    public static ShellCommand giving(Path parked) {
+        return ShellCommand.changes("sh", "-c", GIVE, "give", parked);
+    }
+
+    /** What to tell the operator after {@link #park}. */
+    public String parkingNote() {
+        return "%s%s was moved to %s%s"
+                .formatted(
+                        kind == Kind.PLAIN ? "" : "the content of ",
+                        path,
+                        parked(),
+                        node.owner().isPresent() ? ", which is root's alone" : "");
+    }
+
+    /** What {@link #purge} deletes. Data that was moved aside earlier is not part of it. */
+    public List<Path> purged() throws InterruptedException {
+        if (kind == Kind.PLAIN) {
+            return node.host().files().stat(path).isPresent() ? List.of(path) : List.of();
+        }
+        return state().stream().map(path::resolve).toList();
+    }
+
+    public void purge() throws InterruptedException {
+        for (Path each : purged()) {
+            node.host().run(ShellCommand.changes("rm", "-rf", "--", each)).orThrow();
+        }
+    }
+
+    /** Whether {@code name} is that of something that was moved aside. */
+    public static boolean isParked(String name) {
+        return name.contains(PARKED);
     }
 
     /** Whether {@code name}, an entry of the directory, is state of the member. */

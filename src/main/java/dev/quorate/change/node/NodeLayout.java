@@ -55,7 +55,7 @@ public record NodeLayout(
         Optional<Node> former) {
 
     /** etcd allocates 64 MB for each file of its write-ahead log, and prepares the next one in advance. */
-    private static final int MEGABYTES_OF_DATA = 256;
+    public static final int MEGABYTES_OF_DATA = 256;
 
     private static final int MEGABYTES_OF_PROGRAMS = 100;
 
@@ -357,11 +357,12 @@ public record NodeLayout(
     }
 
     public HostNeeds needs() {
-        List<Room> room = List.of(
-                new Room(configuration().dataDirectoryOf(member), MEGABYTES_OF_DATA, false),
+        List<Room> room = new ArrayList<>();
+        node().stateDirectories().forEach(directory -> room.add(new Room(directory, MEGABYTES_OF_DATA, false)));
+        room.addAll(List.of(
                 new Room(spec.etcd().directory(), MEGABYTES_OF_PROGRAMS, true),
                 new Room(spec.certificates().directory(), MEGABYTES_OF_SETTINGS, false),
-                new Room(spec.service().file().resolveSibling(""), MEGABYTES_OF_SETTINGS, false));
+                new Room(spec.service().file().resolveSibling(""), MEGABYTES_OF_SETTINGS, false)));
         if (!spec.service().onHosts()) {
             return new HostNeeds(false, room, List.of(), Optional.empty(), Optional.empty(), spec.token());
         }

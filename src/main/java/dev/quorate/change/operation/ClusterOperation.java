@@ -78,6 +78,14 @@ public interface ClusterOperation {
     }
 
     /**
+     * Whether the operation is complete without the host of {@code member}, if that does not answer. It is then reported as a
+     * warning; otherwise the operation fails after it has done the rest.
+     */
+    default boolean succeedsWithout(NodeSpec member) {
+        return false;
+    }
+
+    /**
      * An additional check that a host must pass before it becomes part of the plan.
      *
      * @param unreachable the names of the hosts that did not answer

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Finds the hosts of a cluster that can be worked on. The plan is made for those; obstacles on the others are reported
@@ -58,6 +59,7 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
     HostSurvey check(PlanRunner runner, ClusterOperation operation, List<NodeLayout> all, PlanListener listener) {
         Set<String> unreachable = obstacles().targets();
         return new HostSurvey(of(specs(members), all), stages, outcomes)
+                .without(operation::succeedsWithout)
                 .with(runner, listener, layout -> operation.check(layout, unreachable), "check hosts");
     }
 
@@ -77,6 +79,27 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
     /** Whether the host of {@code member} was inspected and can be worked on. */
     boolean isFit(NodeSpec member) {
         return specs(fit()).contains(member);
+    }
+
+    /** Leaves out the hosts that failed and are {@code optional}, with a warning in place of the failure. */
+    private HostSurvey without(Predicate<NodeSpec> optional) {
+        Set<String> out = members.stream()
+                .filter(layout -> optional.test(layout.member()))
+                .map(layout -> layout.host().name())
+                .filter(obstacles().targets()::contains)
+                .collect(Collectors.toSet());
+        StepState warning = StepState.done(
+                "left out", List.of("its host cannot be reached and is left out; run 'cluster up' if it comes back"));
+        return new HostSurvey(
+                members.stream()
+                        .filter(layout -> !out.contains(layout.host().name()))
+                        .toList(),
+                stages,
+                outcomes.stream()
+                        .map(outcome -> out.contains(outcome.step().target())
+                                ? new StepOutcome(outcome.step(), warning, false, Optional.empty(), outcome.took())
+                                : outcome)
+                        .toList());
     }
 
     /** Adds the results of {@code check} for each host that has passed so far. */

@@ -11,6 +11,7 @@ import dev.quorate.change.step.host.CheckHost;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -47,26 +48,18 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
     public List<Stage> plan(OperationContext cluster) {
         cluster.cluster().requireSameTls();
         ClusterStages stages = new ClusterStages(cluster, options);
+        HostPreparation preparation = new HostPreparation(cluster, stages);
         return Stage.sequence(
                 List.of(
                         stages.checkHosts(),
+                        CheckPreconditions.of(cluster.spec().name(), List.of(preparation.prepareLogs())),
                         stages.parkLeftovers(),
                         stages.parkFormerData(),
                         stages.importAuthority(),
-                        cluster.checkAuthority().onlyIf(cluster.spec().service().onHosts() || !options.outage()),
-                        stages.issueCertificates(),
-                        stages.fetchEtcd(),
-                        stages.installEtcd(),
-                        stages.createUsers(),
-                        stages.admitUsers(),
-                        stages.prepareDirectories(),
-                        stages.distributeCertificates(),
-                        stages.recordInstallations(),
-                        CheckPeerTrust.of(cluster),
-                        stages.writeConfigurations(),
-                        stages.writeUnits(),
-                        stages.configureFirewalls(),
-                        stages.writeProfiles(),
+                        cluster.checkAuthority().onlyIf(cluster.spec().service().onHosts() || !options.outage())),
+                preparation.here(),
+                preparation.onHosts(),
+                List.of(
                         stages.restartSilent().onlyIf(!cluster.cluster().isNew()),
                         stages.startMembers(),
                         stages.moveMembers(),

@@ -20,6 +20,7 @@ import dev.quorate.kernel.plan.Stage;
 import dev.quorate.session.health.MemberState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The stages by which one member leaves a running cluster, whether its host still answers or is lost for good. The
@@ -52,7 +53,10 @@ public record LeaveStages(
 
     /** Moves the member's data aside and removes everything else that was installed on the host, if the host answers. */
     public List<Stage> leavingTheHost() {
-        return Stage.sequence(leave(), ifReachable(removal(false)), List.of(remember()));
+        return Stage.sequence(
+                leave(),
+                ifReachable(removal(false).stages(this::stop, step -> new IfDataCanMove(leaving.node(), step))),
+                List.of(remember()));
     }
 
     /**
@@ -61,15 +65,23 @@ public record LeaveStages(
      * @param purge whether to delete the data instead of moving it aside
      */
     public List<Stage> clearingTheHost(boolean purge) {
-        return Stage.sequence(leave(), removal(purge));
+        return Stage.sequence(
+                List.of(removal(purge).checkData()),
+                leave(),
+                removal(purge).stages(this::stop, UnaryOperator.identity()));
     }
 
-    private List<Stage> removal(boolean purge) {
-        return new RemovalStages(cluster, List.of(leaving), purge).stages(this::stop);
+    private RemovalStages removal(boolean purge) {
+        return new RemovalStages(cluster, List.of(leaving), purge);
     }
 
     private StopMember stop(Node node) {
         return StopMember.afterRemoval(node, cluster.etcd(others));
+    }
+
+    /** The step that costs the vote, for a check in advance. */
+    Stage removeMember() {
+        return Stage.of(new RemoveMember(new JoiningMember(leaving.node()), cluster.etcd(others)));
     }
 
     /** The one way out of a cluster. */
@@ -80,7 +92,7 @@ public record LeaveStages(
                 Stage.of(SaveSnapshot.before(
                         "removing-" + member.name(), cluster, staying, snapshots, client -> left(member, client))),
                 Stage.of(new MoveLeader(member.name(), staying)),
-                Stage.of(new RemoveMember(member, staying)));
+                removeMember());
     }
 
     private static Optional<String> left(JoiningMember member, EtcdClient client) throws InterruptedException {

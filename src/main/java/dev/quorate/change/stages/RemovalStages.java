@@ -15,6 +15,7 @@ import dev.quorate.change.step.member.ParkDataDirectory;
 import dev.quorate.change.step.member.PurgeData;
 import dev.quorate.change.step.member.RemoveService;
 import dev.quorate.change.step.member.StopMember;
+import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The stages that remove members from their hosts, so that the hosts can be provisioned again. They do not change the
@@ -39,14 +41,15 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
 
     /** For the end of a whole cluster, or for hosts whose members have left it long ago. */
     public List<Stage> stages() {
-        return stages(StopMember::regardlessOfQuorum);
+        return stages(StopMember::regardlessOfQuorum, UnaryOperator.identity());
     }
 
-    List<Stage> stages(Function<Node, StopMember> stop) {
+    /** @param onData wraps the steps that change the disk of the data */
+    List<Stage> stages(Function<Node, StopMember> stop, UnaryOperator<Step> onData) {
         ClusterSpec spec = cluster.spec();
         return List.of(
                 Stage.parallel(leaving, layout -> stop.apply(layout.node())),
-                Stage.parallel(leaving, this::removeData),
+                Stage.parallel(leaving, this::removeData).map(onData),
                 Stage.parallel(leaving, layout -> new RemoveSchedule(new ScheduleLayout(layout)))
                         .onlyIf(spec.service().onHosts()),
                 Stage.parallel(
@@ -63,11 +66,17 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
                                 leaving,
                                 layout -> new RemoveUser(
                                         layout.host(), spec.service().account(), layout.places()))
+                        .map(onData)
                         .onlyIf(spec.service().onHosts()),
                 spec.profile()
                         .filter(profile -> !profile.users().isEmpty())
                         .map(this::removeGroup)
                         .orElse(Stage.NONE));
+    }
+
+    /** Refuses before any member is stopped if its data cannot be moved or deleted. */
+    public Stage checkData() {
+        return CheckPreconditions.of(cluster.spec().name(), List.of(Stage.parallel(leaving, this::removeData)));
     }
 
     private Step removeData(NodeLayout layout) {

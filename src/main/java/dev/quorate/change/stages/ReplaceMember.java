@@ -5,6 +5,7 @@ import dev.quorate.change.home.JoinedMembers;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.HostNeeds;
 import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
@@ -13,14 +14,16 @@ import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.step.host.CheckBinaries;
 import dev.quorate.change.step.host.CheckHost;
 import dev.quorate.change.step.member.CheckRejoin;
+import dev.quorate.change.step.member.CheckRoomToJoin;
+import dev.quorate.change.step.member.ParkDataDirectory;
 import dev.quorate.change.step.member.RemoveMember;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
-import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
@@ -49,6 +52,11 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
     }
 
     @Override
+    public boolean succeedsWithout(NodeSpec host) {
+        return !host.equals(member);
+    }
+
+    @Override
     public Optional<Step> check(NodeLayout layout, Set<String> unreachable) {
         if (!layout.member().equals(member)) {
             return Optional.empty();
@@ -59,7 +67,7 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
-        List<Stage> stages = stages(cluster);
+        List<Stage> stages = stages(cluster, List.of());
         if (stages.isEmpty() || !JoinedMembers.of(cluster.home()).has(member.name())) {
             return stages;
         }
@@ -68,8 +76,12 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
         return Stage.sequence(List.of(Stage.of(check)), stages);
     }
 
-    /** The plan for a member that has to leave whatever the state of the others. */
-    public List<Stage> stages(OperationContext cluster) {
+    /**
+     * The plan for a member that has to leave whatever the state of the others.
+     *
+     * @param isolation stages that follow all checks, right before the member leaves
+     */
+    public List<Stage> stages(OperationContext cluster, List<Stage> isolation) {
         if (cluster.reached().stream().noneMatch(layout -> layout.member().equals(member))) {
             return List.of(); // its host is reported
         }
@@ -82,31 +94,44 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
         OperationContext staying = joining.only(cluster.current().stream()
                 .filter(other -> !other.member().equals(member))
                 .toList());
-        ClusterStages others = new ClusterStages(staying, options);
+        HostPreparation preparation = new HostPreparation(joining, stages);
+        List<Stage> install =
+                Stage.sequence(preparation.onHostsForRepair(), List.of(stages.installTools()), update(staying));
         return Stage.sequence(
-                List.of(
-                        stages.importAuthority(),
-                        staying.checkAuthority(),
-                        stages.issueCertificates().onlyIf(leaves && signsElsewhere(cluster.pki())),
-                        checkSupplied(joining).onlyIf(leaves)),
-                leaves ? leave(cluster) : List.of(),
+                List.of(stages.importAuthority(), staying.checkAuthority()),
+                leaves ? check(cluster, joining, install) : List.of(),
+                preparation.here(),
+                leaves ? Stage.sequence(isolation, leave(cluster)) : List.of(),
                 List.of(
                         ObsoleteRules.afterLeaving(old, staying),
                         cluster.updateFile(),
                         stages.parkLeftovers().onlyIf(!old.equals(member)),
                         stages.parkFormerData()),
-                install(stages),
-                List.of(
-                        others.distributeCertificates().onlyIf(!staying.keepsCertificates()),
-                        others.recordInstallations(),
-                        others.configureFirewalls(),
-                        others.writeProfiles()),
+                install,
                 afterLeaving(cluster, stages.joinMembers()));
     }
 
-    /** Then certificates are requested and signed before the member leaves, as that can take days. */
-    private static boolean signsElsewhere(PkiStore store) {
-        return store.hasAuthority() && !store.signsHere();
+    /** Gives the member's address to the hosts of the others. */
+    private List<Stage> update(OperationContext staying) {
+        ClusterStages others = new ClusterStages(staying, options);
+        return List.of(
+                others.distributeCertificates().onlyIf(!staying.keepsCertificates()),
+                others.recordInstallations(),
+                others.configureFirewalls(),
+                others.writeProfiles());
+    }
+
+    /** Finds what would keep the member from leaving or from joining again, while it still has its vote. */
+    private List<Stage> check(OperationContext cluster, OperationContext joining, List<Stage> install) {
+        Node node = joining.reached().getFirst().node();
+
+        List<Stage> later = Stage.sequence(
+                List.of(leaving(cluster).removeMember(), Stage.of(new ParkDataDirectory(node, cluster.timestamp()))),
+                install);
+        return List.of(
+                checkSupplied(joining),
+                Stage.of(new CheckRoomToJoin(node, cluster.etcd(cluster.currentBut(member.name())))),
+                CheckPreconditions.of(member.name(), later));
     }
 
     @Override
@@ -127,25 +152,14 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
         return new Stage("check host", Stage.Order.PARALLEL, checks);
     }
 
-    private static List<Stage> install(ClusterStages stages) {
-        return List.of(
-                stages.issueCertificates(),
-                stages.fetchEtcd(),
-                stages.installEtcd(),
-                stages.createUsers(),
-                stages.admitUsers(),
-                stages.prepareDirectories(),
-                stages.provideCertificates(),
-                stages.recordInstallations(),
-                stages.configureFirewalls(),
-                stages.writeProfiles(),
-                stages.installTools());
+    private LeaveStages leaving(OperationContext cluster) {
+        return new LeaveStages(cluster, cluster.layout(old, State.NEW), cluster.currentBut(member.name()), snapshots);
     }
 
     private List<Stage> leave(OperationContext cluster) {
-        List<NodeLayout> others = cluster.currentBut(member.name());
-        LeaveStages leaving = new LeaveStages(cluster, cluster.layout(old, State.NEW), others, snapshots);
-        return old.equals(member) ? leaving.keepingTheHost() : leaving.leavingTheHost();
+        return old.equals(member)
+                ? leaving(cluster).keepingTheHost()
+                : leaving(cluster).leavingTheHost();
     }
 
     /** While the member is still in the cluster with its old data, a dry run cannot determine how it will join. */

@@ -7,6 +7,7 @@ import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.testing.TestNode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,7 +25,51 @@ class MemberStorageTest {
         Path link = Files.createSymbolicLink(directory.resolve("etcd"), disk);
         Host host = new LocalHost("etcd1", new Supervisor(Map.of(), Sleeper.real()));
 
-        assertThat(MemberStorage.of(TestNode.on(host, link), "now"))
-                .containsExactly(new MemberStorage(disk, false, "now"));
+        Node node = TestNode.on(host, link);
+
+        assertThat(MemberStorage.of(node, "now"))
+                .containsExactly(new MemberStorage(node, disk, MemberStorage.Kind.LINKED, "now"));
+    }
+
+    @Test
+    void movesTheDataBehindALinkAsideAndKeepsTheLinkUsable() throws Exception {
+        Node node = linkedNode();
+
+        MemberStorage.filled(node, "now").getFirst().park();
+
+        assertThat(directory.resolve("disk.parked-now/member/db")).hasContent("keys");
+        assertThat(directory.resolve("etcd")).isSymbolicLink().isDirectoryContaining("glob:**/lost+found");
+        assertThat(MemberStorage.filled(node, "later")).isEmpty();
+    }
+
+    @Test
+    void purgesTheDataBehindALinkAndNotTheLink() throws Exception {
+        MemberStorage.of(linkedNode(), "now").getFirst().purge();
+
+        assertThat(directory.resolve("disk/member")).doesNotExist();
+        assertThat(directory.resolve("etcd")).isSymbolicLink().isDirectoryContaining("glob:**/lost+found");
+    }
+
+    @Test
+    void findsLinksThatLeadNowhereOrOutOfTheData() throws Exception {
+        Node node = linkedNode();
+        assertThat(StorageProblem.of(node)).isEmpty();
+
+        Path log = Files.createSymbolicLink(directory.toRealPath().resolve("disk/member/wal"), directory);
+        assertThat(StorageProblem.of(node))
+                .containsExactly(new StorageProblem(StorageProblem.Kind.LINK_INSIDE, log.toString()));
+
+        Files.move(directory.resolve("disk"), directory.resolve("unmounted"));
+        assertThat(StorageProblem.of(node))
+                .containsExactly(new StorageProblem(
+                        StorageProblem.Kind.DANGLING, node.dataDirectory().toString()));
+    }
+
+    private Node linkedNode() throws IOException {
+        Path disk = directory.toRealPath().resolve("disk");
+        Files.createDirectories(disk.resolve("lost+found"));
+        Files.writeString(Files.createDirectories(disk.resolve("member")).resolve("db"), "keys");
+        Host host = new LocalHost("etcd1", new Supervisor(Map.of(), Sleeper.real()));
+        return TestNode.on(host, Files.createSymbolicLink(directory.resolve("etcd"), disk));
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.change.node.Listeners;
 import dev.quorate.change.node.Listeners.Holder;
 import dev.quorate.change.node.MemberMove;
 import dev.quorate.change.node.Node;
+import dev.quorate.change.node.StorageProblem;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
@@ -49,7 +50,7 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
         if (!needs.equals(HostNeeds.NONE)) {
             verdict.judge(HostInspection.at(node.host(), needs), needs, node.name());
         }
-        if (!verdict.clean()) {
+        if (!verdict.clean() || (!needs.equals(HostNeeds.NONE) && !judgeStorage(verdict))) {
             return verdict.state("");
         }
         boolean running = node.status().alive();
@@ -61,6 +62,18 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
         }
         return verdict.state(
                 running ? node.service() + " is running" : node.host().facts().system());
+    }
+
+    /**
+     * Returns whether the member's directories can be inspected further. A known member keeps its data where it is, so only a
+     * missing disk concerns it.
+     */
+    private boolean judgeStorage(HostFindings verdict) throws InterruptedException {
+        List<StorageProblem> problems = StorageProblem.of(node).stream()
+                .filter(problem -> !node.joined() || problem.kind() == StorageProblem.Kind.DANGLING)
+                .toList();
+        problems.forEach(problem -> verdict.fault(problem.what(), problem.remedy()));
+        return problems.stream().noneMatch(problem -> problem.kind() == StorageProblem.Kind.DANGLING);
     }
 
     /**
@@ -136,7 +149,7 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
             return;
         }
         verdict.fault(
-                "%s holds the data of another etcd".formatted(node.dataDirectory()),
+                "%s holds the data of another etcd".formatted(Leftovers.place(node)),
                 "add --park to move it aside, or move it away yourself");
     }
 

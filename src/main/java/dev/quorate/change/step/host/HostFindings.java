@@ -29,7 +29,9 @@ final class HostFindings {
     private boolean unfit;
 
     void fault(String what, String remedy) {
-        faults.add(what);
+        if (!faults.contains(what)) {
+            faults.add(what);
+        }
         remedies.add(remedy);
     }
 

@@ -1,10 +1,13 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.HostFiles;
+import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Distinguishes data of another etcd from the member's own. A member is configured before its first start, so the data is its
@@ -23,17 +26,36 @@ public final class Leftovers {
     public static List<String> of(Node node, String token) throws InterruptedException {
         Path data = node.dataDirectory();
         List<Path> places = node.host().files().list(data).stream()
-                .filter(name -> !Parking.isParked(name))
+                .filter(name -> !MemberStorage.isParked(name))
                 .map(name -> name.equals(MEMBER)
                         ? data.resolve(name)
                         : data.resolve(name).resolve(MEMBER))
                 .toList();
-        if (places.isEmpty() || isConfiguredFor(node, token)) {
+        List<String> logs = logs(node);
+        if ((places.isEmpty() && logs.isEmpty()) || isConfiguredFor(node, token)) {
             return List.of();
         }
-        return node.host().files().stats(places).keySet().stream()
-                .map(place -> data.relativize(place).toString())
+        return Stream.concat(
+                        node.host().files().stats(places).keySet().stream()
+                                .map(place -> data.relativize(place).toString()),
+                        logs.stream())
                 .toList();
+    }
+
+    /** All in a separate directory for the write-ahead log: etcd would take it for its log, or else delete it. */
+    private static List<String> logs(Node node) throws InterruptedException {
+        if (node.stateDirectories().size() == 1) {
+            return List.of();
+        }
+        return node.host().files().list(node.logDirectory()).stream()
+                .filter(MemberStorage::isState)
+                .map(name -> node.logDirectory().resolve(name).toString())
+                .toList();
+    }
+
+    /** Where they are, for a message. */
+    public static String place(Node node) {
+        return node.stateDirectories().stream().map(Path::toString).collect(Collectors.joining(" or "));
     }
 
     private static boolean isConfiguredFor(Node node, String token) throws InterruptedException {

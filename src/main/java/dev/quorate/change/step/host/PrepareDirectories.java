@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the directories of a member, each with its owner and mode. */
 public final class PrepareDirectories extends InformedStep<Map<Path, FileFacts>> {
@@ -37,7 +38,29 @@ public final class PrepareDirectories extends InformedStep<Map<Path, FileFacts>>
 
     @Override
     protected Map<Path, FileFacts> find() throws InterruptedException {
-        return host.files().stats(directories.stream().map(NodeDirectory::path).toList());
+        Map<Path, FileFacts> found = new LinkedHashMap<>(
+                host.files().stats(directories.stream().map(NodeDirectory::path).toList()));
+        List<Path> links = found.keySet().stream()
+                .filter(path -> isLink(found.get(path)))
+                .map(PrepareDirectories::followed)
+                .toList();
+        found.putAll(host.files().stats(links));
+        return found;
+    }
+
+    private static boolean isLink(@Nullable FileFacts facts) {
+        return facts != null && facts.kind() == FileFacts.Kind.LINK;
+    }
+
+    /** A name of the directory that {@code link} leads to. */
+    private static Path followed(Path link) {
+        return link.resolve(".");
+    }
+
+    /** The path by which {@code directory} is inspected and changed. A link that leads nowhere stays a link. */
+    private static Path pathOf(NodeDirectory directory, Map<Path, FileFacts> present) {
+        Path target = followed(directory.path());
+        return present.containsKey(target) ? target : directory.path();
     }
 
     @Override
@@ -45,12 +68,17 @@ public final class PrepareDirectories extends InformedStep<Map<Path, FileFacts>>
         List<String> changes = new ArrayList<>();
         boolean open = false;
         for (NodeDirectory directory : directories) {
-            Optional<FileFacts> facts = Optional.ofNullable(present.get(directory.path()));
+            Optional<FileFacts> facts = Optional.ofNullable(present.get(pathOf(directory, present)));
+            if (isLink(facts.orElse(null))) {
+                return StepState.blocked(
+                        directory.path() + " is a link that leads to no directory",
+                        "mount its disk, or correct the link");
+            }
             if (facts.isPresent() && !facts.get().isDirectory()) {
                 return StepState.blocked(directory.path() + " is not a directory", "move it away");
             }
             if (!isFine(directory, facts)) {
-                FileFacts found = present.get(directory.path());
+                FileFacts found = present.get(pathOf(directory, present));
                 open |= AccessDifference.exposed(found, directory.access());
                 changes.add(directory.path() + " " + AccessDifference.of(found, directory.access()));
             }
@@ -74,8 +102,8 @@ public final class PrepareDirectories extends InformedStep<Map<Path, FileFacts>>
     protected void change(Map<Path, FileFacts> present) throws InterruptedException {
         Map<Path, FileAccess> wanting = new LinkedHashMap<>();
         for (NodeDirectory directory : directories) {
-            if (!isFine(directory, Optional.ofNullable(present.get(directory.path())))) {
-                wanting.put(directory.path(), directory.access());
+            if (!isFine(directory, Optional.ofNullable(present.get(pathOf(directory, present))))) {
+                wanting.put(pathOf(directory, present), directory.access());
             }
         }
         host.files().makeDirectories(wanting);

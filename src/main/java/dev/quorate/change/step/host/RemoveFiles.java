@@ -1,6 +1,8 @@
 package dev.quorate.change.step.host;
 
+import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
@@ -9,7 +11,7 @@ import java.util.List;
 
 /**
  * Removes files that a plan put on a host: binaries, configuration, certificates. A directory is removed only if nothing else
- * is in it.
+ * is in it, and never if it is a mount point or a link: the next member would be on another disk.
  *
  * @param what the kind of files, for the title: {@code binaries}
  */
@@ -49,12 +51,18 @@ public record RemoveFiles(Host host, String what, List<Path> files, List<Path> d
         List<Path> present = new ArrayList<>(host.files().stats(files).keySet());
         List<Path> gone = new ArrayList<>(present);
         for (Path directory : directories) {
-            if (host.files().stat(directory).isPresent() && isEmptyWithout(directory, gone)) {
+            if (host.files().stat(directory).filter(FileFacts::isDirectory).isPresent()
+                    && isEmptyWithout(directory, gone)
+                    && !isMountPoint(directory)) {
                 present.add(directory);
                 gone.add(directory);
             }
         }
         return present;
+    }
+
+    private boolean isMountPoint(Path directory) throws InterruptedException {
+        return host.run(ShellCommand.reads("mountpoint", "-q", directory)).succeeded();
     }
 
     private boolean isEmptyWithout(Path directory, List<Path> gone) throws InterruptedException {

@@ -124,7 +124,7 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
     }
 
     private Path original() {
-        return new MemberStorage(former.data(), false, mark).parked();
+        return MemberStorage.plain(former, former.data(), mark).parked();
     }
 
     @Override

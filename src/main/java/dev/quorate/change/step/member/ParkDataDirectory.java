@@ -1,19 +1,25 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
-import dev.quorate.change.step.host.Parking;
+import dev.quorate.change.node.StorageProblem;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/**
- * Moves the data of a stopped member aside, within its file system, so that it can be moved back.
- *
- * @param mark a timestamp, appended to the new name
- */
-public record ParkDataDirectory(Node node, String mark) implements Step {
+/** Moves the data of a stopped member aside, within its file system, so that it can be moved back. */
+public final class ParkDataDirectory implements Step {
+
+    private final Node node;
+    private final String mark;
+    private List<MemberStorage> moved = List.of();
+
+    /** @param mark a timestamp, appended to the new name */
+    public ParkDataDirectory(Node node, String mark) {
+        this.node = node;
+        this.mark = mark;
+    }
 
     @Override
     public String title() {
@@ -27,40 +33,36 @@ public record ParkDataDirectory(Node node, String mark) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        List<Path> filled = filled();
-        if (filled.isEmpty()) {
+        List<String> changes = plannedChanges();
+        if (changes.isEmpty()) {
             return StepState.done("no data");
         }
-        List<String> changes = filled.stream()
-                .flatMap(directory -> new Parking(node, mark).changes(directory).stream())
-                .toList();
+        Optional<StepState.Blocked> refusal = StorageProblem.ofMoving(node);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
         if (!node.status().inactive()) {
             return StepState.unknownUntil(StopMember.TITLE, changes);
         }
         return StepState.needed("has data", changes);
     }
 
-    private List<Path> filled() throws InterruptedException {
-        List<Path> filled = new ArrayList<>();
-        for (Path directory : node.stateDirectories()) {
-            if (!node.host().files().list(directory).isEmpty()) {
-                filled.add(directory);
-            }
-        }
-        return filled;
+    List<String> plannedChanges() throws InterruptedException {
+        return MemberStorage.filled(node, mark).stream()
+                .flatMap(storage -> storage.parkingChanges().stream())
+                .toList();
     }
 
     @Override
     public void apply() throws InterruptedException {
-        for (Path directory : filled()) {
-            new Parking(node, mark).move(directory);
+        moved = MemberStorage.filled(node, mark);
+        for (MemberStorage storage : moved) {
+            storage.park();
         }
     }
 
     @Override
     public List<String> notes() {
-        return node.stateDirectories().stream()
-                .map(new Parking(node, mark)::note)
-                .toList();
+        return moved.stream().map(MemberStorage::parkingNote).toList();
     }
 }

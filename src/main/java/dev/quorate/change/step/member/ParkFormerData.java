@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.MemberState;
@@ -13,21 +14,25 @@ import java.util.Optional;
 /**
  * Moves aside the data that a former member left on the host of a joining one: with it, etcd would start as the member that
  * was removed. Data of a current member is never touched.
- *
- * @param mark a timestamp, appended to the new name
  */
-public record ParkFormerData(JoiningMember newcomer, RunningCluster cluster, String mark) implements Step {
+public record ParkFormerData(JoiningMember newcomer, RunningCluster cluster, ParkDataDirectory data)
+        implements ForwardingStep {
 
     static final String TITLE = "move former data aside";
+
+    /** @param mark a timestamp, appended to the new name */
+    public ParkFormerData(JoiningMember newcomer, RunningCluster cluster, String mark) {
+        this(newcomer, cluster, new ParkDataDirectory(newcomer.node(), mark));
+    }
+
+    @Override
+    public Step wrapped() {
+        return data;
+    }
 
     @Override
     public String title() {
         return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return newcomer.name();
     }
 
     @Override
@@ -44,24 +49,15 @@ public record ParkFormerData(JoiningMember newcomer, RunningCluster cluster, Str
                 return conflict.get().blocked();
             }
         }
-        StepState data = data().inspect();
-        return data instanceof StepState.UnknownUntil(String step, String why, var changes)
+        StepState state = data.inspect();
+        return state instanceof StepState.UnknownUntil(String step, String why, var changes)
                 ? StepState.needed("a former member runs there", changes)
-                : data;
+                : state;
     }
 
     @Override
     public void apply() throws InterruptedException {
         StopMember.afterRemoval(newcomer.node(), cluster).apply();
-        data().apply();
-    }
-
-    @Override
-    public List<String> notes() {
-        return data().notes();
-    }
-
-    private ParkDataDirectory data() {
-        return new ParkDataDirectory(newcomer.node(), mark);
+        data.apply();
     }
 }

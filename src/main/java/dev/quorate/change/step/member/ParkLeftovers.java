@@ -1,11 +1,13 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.change.node.Node;
+import dev.quorate.change.node.StorageProblem;
 import dev.quorate.change.step.host.Leftovers;
-import dev.quorate.change.step.host.Parking;
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -13,9 +15,18 @@ import java.util.stream.Stream;
  * distribution's package starts when it is installed. An etcd that still runs on that data is stopped.
  *
  * @param token the token of the member's cluster
- * @param mark a timestamp, appended to the new name
  */
-public record ParkLeftovers(Node node, String token, String mark) implements Step {
+public record ParkLeftovers(Node node, String token, ParkDataDirectory data) implements ForwardingStep {
+
+    /** @param mark a timestamp, appended to the new name */
+    public ParkLeftovers(Node node, String token, String mark) {
+        this(node, token, new ParkDataDirectory(node, mark));
+    }
+
+    @Override
+    public Step wrapped() {
+        return data;
+    }
 
     @Override
     public String title() {
@@ -33,22 +44,19 @@ public record ParkLeftovers(Node node, String token, String mark) implements Ste
         if (node.joined() || found.isEmpty()) {
             return StepState.done("none");
         }
+        Optional<StepState.Blocked> refusal = StorageProblem.ofMoving(node);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
         return StepState.needed(
-                node.dataDirectory() + " holds the data of another etcd: " + String.join(", ", found),
-                Stream.concat(
-                                Stream.of("stop " + node.service()),
-                                new Parking(node, mark).changes(node.dataDirectory()).stream())
+                Leftovers.place(node) + " holds the data of another etcd: " + String.join(", ", found),
+                Stream.concat(Stream.of("stop " + node.service()), data.plannedChanges().stream())
                         .toList());
     }
 
     @Override
     public void apply() throws InterruptedException {
         StopMember.regardlessOfQuorum(node).apply();
-        new Parking(node, mark).move(node.dataDirectory());
-    }
-
-    @Override
-    public List<String> notes() {
-        return List.of(new Parking(node, mark).note(node.dataDirectory()));
+        data.apply();
     }
 }

@@ -1,10 +1,13 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
+import dev.quorate.change.node.StorageProblem;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Deletes the data of a stopped member for good. */
 public record PurgeData(Node node) implements Step {
@@ -21,11 +24,16 @@ public record PurgeData(Node node) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        List<String> changes = node.host().files().stats(node.stateDirectories()).keySet().stream()
-                .map(directory -> "delete " + directory)
-                .toList();
+        List<String> changes = new ArrayList<>();
+        for (MemberStorage storage : MemberStorage.of(node, "")) {
+            storage.purged().forEach(path -> changes.add("delete " + path));
+        }
         if (changes.isEmpty()) {
             return StepState.done("no data");
+        }
+        Optional<StepState.Blocked> refusal = StorageProblem.ofMoving(node);
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         if (!node.status().inactive()) {
             return StepState.unknownUntil(StopMember.TITLE, changes);
@@ -35,8 +43,8 @@ public record PurgeData(Node node) implements Step {
 
     @Override
     public void apply() throws InterruptedException {
-        for (Path directory : node.stateDirectories()) {
-            node.host().files().delete(directory);
+        for (MemberStorage storage : MemberStorage.of(node, "")) {
+            storage.purge();
         }
     }
 }

@@ -1,10 +1,10 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.PresentFile;
+import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.OtherForms;
 import dev.quorate.change.step.host.ContentComparison;
-import dev.quorate.change.step.host.Parking;
 import dev.quorate.change.step.host.WantedFile;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
@@ -69,7 +69,7 @@ public final class WriteNodeConfig extends InformedStep<WriteNodeConfig.Found> {
         StepState state = wanted.isPresent() ? wanted.get().judge(found.file()) : StepState.done();
         List<Change> moves = new ArrayList<>();
         for (Path other : found.others()) {
-            moves.addAll(Change.all(parking().changes(other)));
+            moves.addAll(Change.all(aside(other).parkingChanges()));
         }
         if (moves.isEmpty()) {
             return state;
@@ -86,7 +86,7 @@ public final class WriteNodeConfig extends InformedStep<WriteNodeConfig.Found> {
     @Override
     protected void change(Found found) throws InterruptedException {
         for (Path other : found.others()) {
-            parking().move(other);
+            aside(other).park();
         }
         moved = found.others();
         if (wanted.isPresent() && !(wanted.get().judge(found.file()) instanceof StepState.Done)) {
@@ -96,10 +96,10 @@ public final class WriteNodeConfig extends InformedStep<WriteNodeConfig.Found> {
 
     @Override
     public List<String> notes() {
-        return moved.stream().map(parking()::note).toList();
+        return moved.stream().map(other -> aside(other).parkingNote()).toList();
     }
 
-    private Parking parking() {
-        return new Parking(node, others.mark());
+    private MemberStorage aside(Path other) {
+        return MemberStorage.plain(node, other, others.mark());
     }
 }

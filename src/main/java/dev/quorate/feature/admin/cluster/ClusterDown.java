@@ -87,7 +87,8 @@ record ClusterDown(
     private List<Stage> removal(OperationContext cluster) {
         List<NodeLayout> others = staying(cluster.all());
         if (member.isEmpty() || others.isEmpty() || cluster.reached().isEmpty()) {
-            return new RemovalStages(cluster, cluster.reached(), purge).stages();
+            RemovalStages removal = new RemovalStages(cluster, cluster.reached(), purge);
+            return Stage.sequence(List.of(removal.checkData()), removal.stages());
         }
         return new LeaveStages(cluster, cluster.reached().getFirst(), others, snapshots).clearingTheHost(purge);
     }

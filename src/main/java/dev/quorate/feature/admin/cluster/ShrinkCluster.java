@@ -52,6 +52,11 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
     }
 
     @Override
+    public boolean succeedsWithout(NodeSpec host) {
+        return true;
+    }
+
+    @Override
     public List<Stage> plan(OperationContext cluster) {
         List<NodeLayout> others = cluster.currentBut(member.name());
         LeaveStages leaving = new LeaveStages(cluster, cluster.layout(member, State.NEW), others, snapshots);

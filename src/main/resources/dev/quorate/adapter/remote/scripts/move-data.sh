@@ -1,7 +1,7 @@
 #!/bin/sh
 # move-data FROM TO KEPT: moves a directory. On another file system it is copied, and FROM is renamed to KEPT.
 set -eu
-if [ "$(stat -c %d "$1")" = "$(stat -c %d "$(dirname "$2")")" ]; then
+if [ "$(stat -L -c %d "$1")" = "$(stat -L -c %d "$(dirname "$2")")" ]; then
     mv -T "$1" "$2"
     exit
 fi

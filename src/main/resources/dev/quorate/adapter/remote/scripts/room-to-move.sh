@@ -3,7 +3,7 @@
 export LC_ALL=C
 folder=$(dirname "$2")
 while [ ! -d "$folder" ]; do folder=$(dirname "$folder"); done
-[ "$(stat -c %d "$1")" != "$(stat -c %d "$folder")" ] || exit 0
+[ "$(stat -L -c %d "$1")" != "$(stat -L -c %d "$folder")" ] || exit 0
 size=$(du -sm "$1" | cut -f1)
 free=$(df -Pm "$folder" | awk 'NR == 2 { print $4 }')
 # The copy of an interrupted attempt is deleted first.

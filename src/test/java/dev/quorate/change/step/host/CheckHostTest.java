@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.change.node.HostNeeds;
+import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.StorageProblem;
 import dev.quorate.change.step.member.ParkLeftovers;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
@@ -16,6 +18,7 @@ import dev.quorate.testing.FakeHost;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class CheckHostTest {
@@ -38,8 +41,13 @@ class CheckHostTest {
 
     private static final Path CONFIGURATION = Path.of("/etc/etcd/etcd.conf.yml");
 
-    private final FakeHost host = new FakeHost("etcd1");
+    private final FakeHost host = new FakeHost("etcd1").answering("mountpoint -q /var/lib/etcd", 1, "", "");
     private final NodeLayout layout = layout(false);
+
+    @BeforeEach
+    void hasUsableStorage() {
+        host.answering(StorageProblem.command(layout.node()).line(), "");
+    }
 
     @Test
     void aHostThatHasAllIsFit() throws Exception {
@@ -184,7 +192,8 @@ class CheckHostTest {
 
     @Test
     void leftoversAreParkedOnlyAfterTheirServiceIsStopped() throws Exception {
-        String giving = Parking.giving(Path.of("/var/lib/etcd.parked-now")).line();
+        String giving =
+                MemberStorage.giving(Path.of("/var/lib/etcd.parked-now")).line();
         host.withDirectory(Path.of("/var/lib/etcd/member"), FileAccess.PRIVATE_DIRECTORY)
                 .answering(giving, "");
         ParkLeftovers step = new ParkLeftovers(layout.node(), "token-1", "now");

@@ -8,6 +8,7 @@ import dev.quorate.adapter.remote.HostFacts;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.binary.ProgramChoice;
+import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.NodeProgram;
 import dev.quorate.change.node.OtherForms;
@@ -135,7 +136,9 @@ class HostStepsTest {
     void filesOfOtherFormsAreMovedAside() throws Exception {
         host.withFile(ENVIRONMENT, "ETCD_NAME=old", FileAccess.PUBLIC)
                 .answering(
-                        Parking.giving(Path.of("/etc/default/etcd.parked-now")).line(), "");
+                        MemberStorage.giving(Path.of("/etc/default/etcd.parked-now"))
+                                .line(),
+                        "");
         Step step = new WriteNodeConfig(
                 layout.node(), layout.configurationFile(), new OtherForms(List.of(ENVIRONMENT), "now"));
 
@@ -281,6 +284,7 @@ class HostStepsTest {
 
     @Test
     void onlyDirectoriesThatBecomeEmptyAreRemoved() throws Exception {
+        host.answering("mountpoint -q /etc/etcd/pki", 1, "", "");
         host.withDirectory(Path.of("/etc/etcd"), FileAccess.PROGRAM)
                 .withDirectory(Path.of("/etc/etcd/pki"), FileAccess.PROGRAM)
                 .withFile(Path.of("/etc/etcd/pki/ca.crt"), "ca", FileAccess.PUBLIC)

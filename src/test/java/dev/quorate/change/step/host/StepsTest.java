@@ -11,10 +11,12 @@ import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.change.binary.InstalledEtcd;
 import dev.quorate.change.node.HostNeeds;
+import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeDirectory;
 import dev.quorate.change.node.NodeFile;
 import dev.quorate.change.node.OtherForms;
+import dev.quorate.change.node.StorageProblem;
 import dev.quorate.change.step.certificate.DistributeCertificates;
 import dev.quorate.change.step.member.ParkDataDirectory;
 import dev.quorate.change.step.member.PurgeData;
@@ -43,7 +45,10 @@ class StepsTest {
     private static final Path ETCD = Path.of("/usr/bin/etcd");
     private static final String TCP_HEADER = "  sl  local_address rem_address   st tx_queue rx_queue\n";
 
-    private final FakeHost host = new FakeHost("host1");
+    private final FakeHost host = new FakeHost("host1")
+            .answering("mountpoint -q /var/lib/etcd", 1, "", "")
+            .answering(
+                    StorageProblem.command(node(new FakeHost("host1"), false)).line(), "");
 
     @Test
     void anyMachineButLinuxIsRefused() throws Exception {
@@ -301,8 +306,8 @@ class StepsTest {
         List<String> changes = List.of(
                 "rename /var/lib/etcd to /var/lib/etcd.parked-20261120T101112Z",
                 "chown -R root:root /var/lib/etcd.parked-20261120T101112Z, for root alone");
-        String giving =
-                Parking.giving(Path.of("/var/lib/etcd.parked-20261120T101112Z")).line();
+        String giving = MemberStorage.giving(Path.of("/var/lib/etcd.parked-20261120T101112Z"))
+                .line();
         host.answering(giving, "");
 
         assertThat(step.inspect()).isEqualTo(StepState.unknownUntil("stop member", changes));

@@ -8,9 +8,11 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.CheckBinaries;
+import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepState;
@@ -56,6 +58,12 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                         member.node(),
                         nodes,
                         context.all().size())),
+                CheckPreconditions.of(
+                        context.spec().name(),
+                        List.of(PrepareLogDirectory.of(context.reached().stream()
+                                .filter(layout -> !layout.member().equals(survivor))
+                                .map(layout -> layout.withoutData().node())
+                                .toList()))),
                 Stage.of(recovery.recordInPlace(context, survivor.name()).keep("record recovery", context)),
                 Stage.parallel(nodes, StopMember::regardlessOfQuorum),
                 Stage.of(new ForceMember(

@@ -40,6 +40,11 @@ record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
     }
 
     @Override
+    public boolean succeedsWithout(NodeSpec host) {
+        return replacement.succeedsWithout(host);
+    }
+
+    @Override
     public Optional<Step> check(NodeLayout layout, Set<String> unreachable) {
         return replacement.check(layout, unreachable);
     }
@@ -47,7 +52,7 @@ record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
     @Override
     public List<Stage> plan(OperationContext cluster) {
         boolean hasOldData = JoinedMembers.of(cluster.home()).has(member());
-        return Stage.sequence(hasOldData ? isolate(cluster) : List.of(), replacement.stages(cluster));
+        return replacement.stages(cluster, hasOldData ? isolate(cluster) : List.of());
     }
 
     private List<Stage> isolate(OperationContext cluster) {

@@ -4,8 +4,8 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.stages.CheckPeerTrust;
 import dev.quorate.change.stages.ClusterStages;
+import dev.quorate.change.stages.HostPreparation;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
@@ -79,23 +79,11 @@ final class RestoreStages {
 
     /** Makes every host fit to run its member, without touching data. */
     private List<Stage> prepare() {
-        return List.of(
-                Stage.of(record.keep("record recovery", cluster)),
-                findClients(),
-                stages.importAuthority(),
-                stages.issueCertificates(),
-                stages.fetchEtcd(),
-                stages.installEtcd(),
-                stages.createUsers(),
-                stages.admitUsers(),
-                stages.prepareDirectories(),
-                stages.provideCertificates(),
-                stages.recordInstallations(),
-                CheckPeerTrust.of(cluster),
-                stages.writeConfigurations(),
-                stages.writeUnits(),
-                stages.configureFirewalls(),
-                stages.writeProfiles());
+        HostPreparation preparation = new HostPreparation(cluster, stages);
+        return Stage.sequence(
+                List.of(Stage.of(record.keep("record recovery", cluster)), findClients(), stages.importAuthority()),
+                preparation.here(),
+                preparation.onHostsForRepair());
     }
 
     private Stage findClients() {

@@ -1,0 +1,72 @@
+package dev.quorate.change.node;
+
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Something that keeps etcd from using a member's directories, or the console from moving their content. */
+public record StorageProblem(Kind kind, String path) {
+
+    private static final ShellScript INSPECT = ShellScript.file("inspect-storage", "inspect the data directory");
+    private static final String OUTSIDE =
+            "attach that disk at the data directory itself, or outside of it with wal-dir for the log";
+
+    /** The problems, by the word that the script has for them. */
+    public enum Kind {
+        DANGLING("dangling", "%s is a link to a directory that does not exist", "mount its disk, or correct the link"),
+        CLOSED("closed", "the user of etcd may not enter %s", "allow it: chmod o+x on that directory and its parents"),
+        READ_ONLY("read-only", "the file system of %s is read-only", "mount it read-write"),
+        NO_INODES("inodes", "the file system of %s has no free inodes", "delete files there"),
+        MOUNT_INSIDE("mounted", "%s is a mount point inside the member's data, which cannot be moved with it", OUTSIDE),
+        LINK_INSIDE("linked", "%s is a link inside the member's data, whose target would stay behind", OUTSIDE);
+
+        private final String word;
+        private final String what;
+        private final String remedy;
+
+        Kind(String word, String what, String remedy) {
+            this.word = word;
+            this.what = what;
+            this.remedy = remedy;
+        }
+    }
+
+    public static List<StorageProblem> of(Node node) throws InterruptedException {
+        return node.host()
+                .run(command(node))
+                .orThrow()
+                .text()
+                .lines()
+                .flatMap(line -> Stream.of(Kind.values())
+                        .filter(kind -> line.startsWith(kind.word + " "))
+                        .map(kind -> new StorageProblem(kind, line.substring(kind.word.length() + 1))))
+                .distinct()
+                .toList();
+    }
+
+    public static ShellCommand command(Node node) {
+        String user = node.owner().map(FileAccess.Owner::user).orElse("");
+        return INSPECT.reads(
+                Stream.concat(Stream.of(user), node.stateDirectories().stream()).toArray());
+    }
+
+    /** The refusal of a step that is to move or delete the data of {@code node}; empty if it can. */
+    public static Optional<StepState.Blocked> ofMoving(Node node) throws InterruptedException {
+        return of(node).stream()
+                .filter(problem -> problem.kind != Kind.CLOSED)
+                .findFirst()
+                .map(problem -> new StepState.Blocked(problem.what(), problem.remedy()));
+    }
+
+    public String what() {
+        return kind.what.formatted(path);
+    }
+
+    public String remedy() {
+        return kind.remedy;
+    }
+}

@@ -1,0 +1,45 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.host.PrepareLogDirectory;
+import dev.quorate.kernel.plan.Stage;
+import java.util.List;
+
+/** The one list of stages that make hosts ready to run their members. None of them touches a member's data. */
+public record HostPreparation(OperationContext cluster, ClusterStages stages) {
+
+    /** What is made on this machine for the hosts. */
+    public List<Stage> here() {
+        return List.of(stages.issueCertificates(), stages.fetchEtcd());
+    }
+
+    /** Makes the hosts match the cluster file. */
+    public List<Stage> onHosts() {
+        return onHosts(stages.distributeCertificates());
+    }
+
+    /** Like {@link #onHosts()}, but certificates that hosts keep need only work. */
+    public List<Stage> onHostsForRepair() {
+        return onHosts(stages.provideCertificates());
+    }
+
+    private List<Stage> onHosts(Stage certificates) {
+        return List.of(
+                stages.installEtcd(),
+                stages.createUsers(),
+                stages.admitUsers(),
+                stages.prepareDirectories(),
+                prepareLogs(),
+                certificates,
+                stages.recordInstallations(),
+                CheckPeerTrust.of(cluster),
+                stages.writeConfigurations(),
+                stages.writeUnits(),
+                stages.configureFirewalls(),
+                stages.writeProfiles());
+    }
+
+    Stage prepareLogs() {
+        return PrepareLogDirectory.of(OperationContext.nodes(cluster.reached()));
+    }
+}

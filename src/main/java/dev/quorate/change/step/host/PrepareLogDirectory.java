@@ -1,0 +1,115 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.node.MemberStorage;
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Lets a member without data create its write-ahead log in a separate {@code wal-dir}. etcd writes the log to
+ * {@code WAL_DIR.tmp}, deletes {@code wal-dir} and renames the new directory ({@code wal.Create}). So it must be able to write
+ * to the parent, it fails on a mount point, and it replaces a link by a directory on the wrong disk.
+ */
+public record PrepareLogDirectory(Node node) implements Step {
+
+    private static final ShellScript INSPECT = ShellScript.file("inspect-log-parent", "inspect the wal-dir");
+    private static final ShellScript GIVE = new ShellScript(
+            "prepare the wal-dir",
+            "umask 022; mkdir -p -- \"$1\" && chmod u+rwx -- \"$1\" && { [ -z \"$2\" ] || chown -- \"$2\" \"$1/.\"; }");
+
+    /** Directories of the system that may be empty. */
+    private static final Set<String> SYSTEM =
+            Set.of("/home", "/media", "/mnt", "/opt", "/srv", "/var/local", "/var/opt");
+
+    /** For those of {@code nodes} that have yet to create a log in a directory of its own. */
+    public static Stage of(List<Node> nodes) {
+        return Stage.parallel(
+                nodes.stream()
+                        .filter(node -> !node.joined()
+                                && node.settings().path(Setting.WAL_DIR).isPresent())
+                        .toList(),
+                PrepareLogDirectory::new);
+    }
+
+    @Override
+    public String title() {
+        return "prepare log directory";
+    }
+
+    @Override
+    public String target() {
+        return node.host().name();
+    }
+
+    private Path log() {
+        return node.logDirectory();
+    }
+
+    private Path parent() {
+        return log().resolveSibling("");
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        if (!log().isAbsolute() || node.dataDirectory().startsWith(log())) {
+            return StepState.blocked(
+                    "wal-dir %s is relative or contains the data directory".formatted(log()),
+                    "set wal-dir to the absolute path of a directory that has only the log");
+        }
+        String user = node.owner().map(FileAccess.Owner::user).orElse("");
+        String found =
+                node.host().run(INSPECT.reads(user, log())).orThrow().text().strip();
+        if (found.equals("link") || found.equals("mount")) {
+            return refuse("wal-dir %s is a %s, and etcd replaces that directory when it creates its log"
+                    .formatted(log(), found.equals("link") ? "link" : "mount point"));
+        }
+        if (found.equals("writable") || log().startsWith(node.dataDirectory())) {
+            return StepState.done();
+        }
+        if (found.equals("closed") && !isOnlyOfTheMember()) {
+            return refuse(
+                    "etcd creates its log next to wal-dir %s, but may not write to %s, which is not only the member's"
+                            .formatted(log(), parent()));
+        }
+        String owner = node.owner().map(who -> ", for " + who).orElse("");
+        return StepState.needed(
+                "etcd creates its log next to " + log(),
+                List.of(
+                        found.equals("missing")
+                                ? "create " + parent() + owner
+                                : "make " + parent() + " writable" + owner));
+    }
+
+    private StepState refuse(String reason) {
+        return StepState.blocked(
+                reason,
+                "set wal-dir to a directory inside it, such as %s; a running cluster gets that by 'recover restore'"
+                        .formatted(log().resolve("log")));
+    }
+
+    /** Whether the parent has nothing but the member's directories and what was moved aside from them. */
+    private boolean isOnlyOfTheMember() throws InterruptedException {
+        List<String> own = node.stateDirectories().stream()
+                .filter(directory -> parent().equals(directory.getParent()))
+                .map(directory -> String.valueOf(directory.getFileName()))
+                .toList();
+        return !SYSTEM.contains(parent().toString())
+                && node.host().files().list(parent()).stream()
+                        .filter(MemberStorage::isState)
+                        .allMatch(name ->
+                                own.stream().anyMatch(each -> name.equals(each) || name.startsWith(each + ".")));
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        String owner = node.owner().map(FileAccess.Owner::toString).orElse("");
+        node.host().run(GIVE.changes(parent(), owner)).orThrow();
+    }
+}

@@ -1,0 +1,55 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+
+/**
+ * Refuses a host that has no room for a copy of the cluster's data. What the member had before is only moved aside, so it
+ * frees nothing.
+ *
+ * @param others the cluster, at the endpoints of the other members
+ */
+public record CheckRoomToJoin(Node node, RunningCluster others) implements CheckStep {
+
+    private static final ShellScript ROOM = ShellScript.file("room-for-data", "find the free space");
+    private static final long KIBIBYTE = 1024;
+
+    @Override
+    public String title() {
+        return "check free space";
+    }
+
+    @Override
+    public String target() {
+        return node.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        long database = others.look().members().stream()
+                .flatMap(member -> member.status().stream())
+                .mapToLong(EndpointStatus::dbSize)
+                .max()
+                .orElse(0);
+        long needed = database / KIBIBYTE / KIBIBYTE + NodeLayout.MEGABYTES_OF_DATA;
+        List<String> answer = node.host()
+                .run(ROOM.reads(node.dataDirectory()))
+                .orThrow()
+                .text()
+                .lines()
+                .toList();
+        long free = Long.parseLong(answer.getLast().strip()) / KIBIBYTE;
+        return free >= needed
+                ? StepState.done()
+                : StepState.blocked(
+                        "only %d MB are free for %s, and %d are needed for a copy of the cluster's data"
+                                .formatted(free, node.dataDirectory(), needed),
+                        "free disk space there; the member's old data is kept");
+    }
+}
