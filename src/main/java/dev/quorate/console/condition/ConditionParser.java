@@ -18,10 +18,16 @@ final class ConditionParser {
     private static final String CONDITIONS =
             "conditions are healthy, quorum, exists KEY, leader == NAME, revision >= N, members == N, $name == 'text'";
 
+    /** Each operator nests the condition one level deeper. */
+    private static final int MOST_WORDS = 1_000;
+
     private final List<Word> words;
     private int next;
 
-    private ConditionParser(List<Word> words) {
+    private ConditionParser(List<Word> words) throws BindException {
+        if (words.size() > MOST_WORDS) {
+            throw new BindException(words.get(MOST_WORDS), "a condition has 1,000 words at most", "split it");
+        }
         this.words = words;
     }
 

@@ -18,6 +18,7 @@ final class FirstSyntaxLexer {
 
     private final Cursor cursor;
     private final ScriptVariables variables;
+    private final LexerLimits limits = new LexerLimits();
     private final List<SourceText> lines = new ArrayList<>();
     private final List<Finding> faults = new ArrayList<>();
     private final List<Word> words = new ArrayList<>();
@@ -188,6 +189,7 @@ final class FirstSyntaxLexer {
         String word = RawText.normal(text.toString());
         boolean literal = quoted || word.startsWith("@") || word.startsWith("~");
         words.add(new Word(word, wordStart, cursor.position(), wordLine, wordColumn, literal));
+        limits.count(words.getLast(), words.size() - 1);
         text.setLength(0);
         wordStart = -1;
         quoted = false;

@@ -28,7 +28,7 @@ public final class Lexer {
 
     private final List<SourceText> lines = new ArrayList<>();
     private final List<Finding> faults = new ArrayList<>();
-    private final LineWords words = new LineWords();
+    private final LineWords words;
     private final StringBuilder text = new StringBuilder();
 
     private int wordStart = -1;
@@ -44,6 +44,7 @@ public final class Lexer {
 
     private Lexer(String source, @Nullable ScriptVariables values) {
         cursor = new Cursor(source);
+        words = new LineWords(Optional.ofNullable(values).map(_ -> new LexerLimits()));
         variables = values == null ? null : new VariableText(cursor, values, faults);
         documents = new HereDocuments(cursor, variables, faults);
     }

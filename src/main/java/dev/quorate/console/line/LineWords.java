@@ -15,6 +15,7 @@ final class LineWords {
     /** The first words of lines that have a condition. */
     private static final Set<String> CONDITIONAL = Set.of("if", "else", "assert", "wait");
 
+    private final Optional<LexerLimits> limits;
     private final List<Word> command = new ArrayList<>();
     private final List<LinePart> parts = new ArrayList<>();
     private LinePart.@Nullable Kind kind;
@@ -25,11 +26,17 @@ final class LineWords {
     /** The position after the {@code ;} that ended the last line, if that line had a command for the shell. */
     private int afterShell = -1;
 
+    /** @param limits empty at the prompt, where reading a text must not fail */
+    LineWords(Optional<LexerLimits> limits) {
+        this.limits = limits;
+    }
+
     boolean isEmpty() {
         return command.isEmpty();
     }
 
     void add(Word word) {
+        limits.ifPresent(each -> each.count(word, current.size()));
         current.add(word);
     }
 

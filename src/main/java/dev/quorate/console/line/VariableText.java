@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 final class VariableText {
 
-    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_./:@%+,=][\\p{L}\\p{N}_./:@%+,=-]*");
+    private static final Pattern PLAIN = Pattern.compile("(?!-)(?:[\\w./:@%+,=-]++|[\\p{L}\\p{N}]++)++");
 
     private final Cursor cursor;
     private final ScriptVariables variables;

@@ -59,7 +59,7 @@ public final class ScriptCommands implements CommandGroup {
 
         Limits, with the included files: 32 MiB, 1,000,000 lines, 1,000 includes, and blocks and
         includes nested 200 deep. Variables hold 64 MiB together, and add 16 MiB to one line.
-        Scripts run each other 50 deep.
+        Scripts run each other 50 deep. A command has 100,000 words, a condition 1,000.
         """;
 
     private final Supplier<ScriptReader> reader;

@@ -113,7 +113,7 @@ public final class ScriptReader {
         /** @param files the file {@code text} is from, after those that include it */
         Script read(String name, String text, List<Path> files) {
             limits.beforeLexing(name, text);
-            Lexed lexed = syntax.lex(text, variables);
+            Lexed lexed = lex(name, text);
             limits.afterLexing(name, lexed.lines().size());
             faults.addUnreadable(name, lexed.faults());
             if (syntax == ScriptSyntax.FIRST) {
@@ -130,6 +130,14 @@ public final class ScriptReader {
                     fault -> faults.add(name, fault),
                     new StatementParser.Nesting(name, limits));
             return new Script(name, parser.parse());
+        }
+
+        private Lexed lex(String name, String text) {
+            try {
+                return syntax.lex(text, variables);
+            } catch (OperatorException e) {
+                throw e.at(name);
+            }
         }
 
         /** Reads the file called {@code word}, which is relative to the directory of the script that includes it. */

@@ -52,7 +52,15 @@ public final class RawText {
 
     /** The normal form of all texts with the same bytes: only bytes that are not UTF-8 are represented one by one. */
     public static String normal(String text) {
-        return text.chars().noneMatch(RawText::isSurrogate) ? text : of(bytes(text));
+        return hasLoneSurrogate(text) ? of(bytes(text)) : text;
+    }
+
+    private static boolean hasLoneSurrogate(String text) {
+        int index = 0;
+        while (index < text.length() && !isSurrogate(text.codePointAt(index))) {
+            index += Character.charCount(text.codePointAt(index));
+        }
+        return index < text.length();
     }
 
     private static void write(int codePoint, ByteArrayOutputStream bytes) {

@@ -76,6 +76,20 @@ class ScriptLimitsTest {
     }
 
     @Test
+    void namesTheLineThatHasTooMuch() throws IOException {
+        run("get a\nget" + " a".repeat(100_000));
+        run("get a\n" + "a;".repeat(100_001));
+        run("if" + " not".repeat(50_000) + " quorum\nend");
+
+        assertThat(String.join("\n", streams.error()))
+                .contains(
+                        "a.q: line 2: a command has 100,000 words at most",
+                        "a.q: line 2: a line has 100,000 commands at most",
+                        "a condition has 1,000 words at most")
+                .containsPattern("a\\.q:1:\\d+: a condition");
+    }
+
+    @Test
     void refusesAValueThatKeepsDoubling() throws IOException {
         assertThat(run("let a = 'x'\n" + "let a = \"$a$a\"\n".repeat(40)).status())
                 .isEqualTo(3);

@@ -1,5 +1,6 @@
 package dev.quorate.model.spec.source;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.spec.NodeSpec;
@@ -89,15 +90,18 @@ public final class AnsibleInventory {
 
     private static AnsibleGroups groups(String source, String text) {
         if (JsonText.looksLike(text)) {
-            return JsonText.values(text)
-                    .filter(values -> values.size() == 1)
-                    .map(values -> AnsibleList.parse(values.getFirst()))
-                    .orElseThrow(() -> OperatorException.of(
-                            ExitCode.INVALID_INPUT,
-                            source + " is not JSON",
-                            "give what ansible-inventory --list prints"));
+            List<JsonNode> values = JsonText.values(text, cause -> notJson(source, cause));
+            if (values.size() != 1) {
+                throw notJson(source, "it has " + values.size() + " values, not one");
+            }
+            return AnsibleList.parse(values.getFirst());
         }
         return AnsibleIni.looksLike(text) ? AnsibleIni.parse(text) : AnsibleYaml.parse(source, text);
+    }
+
+    private static OperatorException notJson(String source, String cause) {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT, source + " is not JSON", cause + "; give what ansible-inventory --list prints");
     }
 
     private NodeSpec member(String host, Map<String, String> variables) {

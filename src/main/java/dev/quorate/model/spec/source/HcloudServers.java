@@ -58,7 +58,7 @@ public final class HcloudServers {
     }
 
     private static List<JsonNode> json(String text) {
-        return JsonText.values(text).orElseThrow(() -> refuse("they are not JSON"));
+        return JsonText.values(text, cause -> refuse("they are not JSON: " + cause));
     }
 
     private static List<JsonNode> servers(List<JsonNode> roots, List<String> mistakes) {

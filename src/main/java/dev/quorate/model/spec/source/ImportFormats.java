@@ -6,6 +6,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.TextFile;
 import dev.quorate.model.spec.file.MemberAddress;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,8 @@ import java.util.regex.Pattern;
 public final class ImportFormats {
 
     private static final int MOST_ODD = 2;
+    private static final int MOST_ROWS = 50_000;
+    private static final int LONGEST_ROW = 100_000;
     private static final String HINT = "give what hcloud server list -o json or ansible-inventory --list prints";
 
     private ImportFormats() {}
@@ -23,6 +26,9 @@ public final class ImportFormats {
         ANSIBLE,
         TABLE
     }
+
+    /** The lines around a block of code that was copied from Markdown. */
+    private static final Pattern FENCE = Pattern.compile("(?m)^```\\w*+\\h*+$");
 
     /** The beginning of a block in an ssh_config. A table of hosts has no such lines. */
     private static final Pattern SSH_CONFIG = Pattern.compile("(?im)^\\h*+(Host|Match)\\h++\\S.*$");
@@ -39,12 +45,31 @@ public final class ImportFormats {
      * @throws OperatorException if the format is not recognized or the text cannot be read
      */
     public static Imported read(String source, String saved, Optional<Kind> kind, Optional<String> group) {
-        String text = TextFile.withoutInvisible(saved);
+        String text = FENCE.matcher(TextFile.withoutInvisible(saved)).replaceAll("");
         return switch (kind.orElseGet(() -> guess(source, text))) {
             case HCLOUD -> HcloudServers.parse(text);
             case ANSIBLE -> AnsibleInventory.parse(source, text, group);
-            case TABLE -> kind.isPresent() ? HostTable.parse(text) : plausible(HostTable.parse(text));
+            case TABLE -> kind.isPresent() ? table(source, text) : plausible(table(source, text));
         };
+    }
+
+    private static Imported table(String source, String text) {
+        List<String> lines = text.lines().limit(MOST_ROWS + 1L).toList();
+        for (int index = 0; index < lines.size(); index++) {
+            if (index == MOST_ROWS || lines.get(index).length() > LONGEST_ROW) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        String.format(
+                                Locale.ROOT,
+                                "%s:%d: a table has at most %,d lines of %,d characters",
+                                source,
+                                index + 1,
+                                MOST_ROWS,
+                                LONGEST_ROW),
+                        "give only the part with the hosts of this cluster; --as names another format");
+            }
+        }
+        return HostTable.parse(text);
     }
 
     /**
@@ -75,9 +100,10 @@ public final class ImportFormats {
     }
 
     private static Kind json(String source, String text) {
-        List<JsonNode> values = JsonText.values(text)
-                .orElseThrow(() ->
-                        OperatorException.of(ExitCode.INVALID_INPUT, source + " begins like JSON and is not", HINT));
+        List<JsonNode> values = JsonText.values(
+                text,
+                cause -> OperatorException.of(
+                        ExitCode.INVALID_INPUT, source + " begins like JSON and is not", cause + "; " + HINT));
         if (!values.isEmpty() && values.stream().allMatch(HcloudServers::isOne)) {
             return Kind.HCLOUD;
         }

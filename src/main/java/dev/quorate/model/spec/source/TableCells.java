@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 record TableCells(char separator, List<Integer> starts) {
 
     private static final char BLANKS = ' ';
+    private static final List<String> MARKS = List.of("\"", "'", "`", "**");
     private static final Pattern WORD = Pattern.compile("\\S++");
 
     /** A heading between blanks. It may have several words: {@code Private IP}. */
@@ -102,7 +103,7 @@ record TableCells(char separator, List<Integer> starts) {
     /** Without quotes, or the marks of Markdown for code and emphasis. */
     private static String unquoted(String cell) {
         String text = cell.strip();
-        for (String mark : List.of("\"", "'", "`", "**")) {
+        for (String mark : MARKS) {
             if (text.length() >= 2 * mark.length() && text.startsWith(mark) && text.endsWith(mark)) {
                 return text.substring(mark.length(), text.length() - mark.length())
                         .replace("\"\"", "\"")

@@ -183,6 +183,32 @@ class ImportFormatsTest {
     }
 
     @Test
+    void namesThePlaceWhereJsonIsInvalidOrTooLarge() {
+        assertThatThrownBy(() -> read("{\"etcd\": {\"hosts\":\n[\"a\",]}}"))
+                .isInstanceOfSatisfying(
+                        OperatorException.class,
+                        e -> assertThat(e.failure().hint()).startsWith("line 2, column "));
+        assertThatThrownBy(() -> read("[" + "[],".repeat(1_000_000) + "[]]"))
+                .isInstanceOfSatisfying(
+                        OperatorException.class,
+                        e -> assertThat(e.failure().hint()).contains("maximum allowed (2000000);"));
+    }
+
+    @Test
+    void readsWhatWasCopiedWithItsCodeFence() {
+        assertThat(read("```json\n{\"etcd\": {\"hosts\": [\"a.example\"]}}\n```\n")
+                        .members())
+                .hasSize(1);
+    }
+
+    @Test
+    void refusesATablePastItsLimits() {
+        assertThatThrownBy(() -> read("a 10.0.0.1\n".repeat(50_001)))
+                .hasMessage("inventory:50001: a table has at most 50,000 lines of 100,000 characters");
+        assertThatThrownBy(() -> read("name,ip\n" + ",".repeat(100_001))).hasMessageStartingWith("inventory:2: ");
+    }
+
+    @Test
     void tableMayBeDrawnAndHaveHeadings() {
         Imported imported = read("""
             |Name    |Private Ip|  Public Ip  |
