@@ -47,7 +47,7 @@ public final class OpenSshServer implements AutoCloseable {
     }
 
     /**
-     * @param folder empty, for the server's files
+     * @param folder for the server's files; empty, or with host keys such as {@code host_ed25519}
      * @param settings lines of {@code sshd_config} that count before the usual ones
      */
     public static OpenSshServer start(Path folder, String... settings) throws IOException, InterruptedException {
@@ -158,7 +158,9 @@ public final class OpenSshServer implements AutoCloseable {
                 "Subsystem sftp internal-sftp"));
         for (String type : List.of("ed25519", "ecdsa", "rsa")) {
             Path key = hostKey(folder, type);
-            Shell.run(folder, List.of("ssh-keygen", "-q", "-t", type, "-N", "", "-f", key.toString()));
+            if (!Files.exists(key)) {
+                Shell.run(folder, List.of("ssh-keygen", "-q", "-t", type, "-N", "", "-f", key.toString()));
+            }
             lines.add("HostKey " + key);
         }
         Files.write(folder.resolve("sshd_config"), lines);

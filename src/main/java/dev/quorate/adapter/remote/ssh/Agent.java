@@ -32,13 +32,7 @@ final class Agent {
      *
      * @param blob the key as the protocol encodes it
      */
-    record Identity(String type, byte[] blob, String comment) {
-
-        /** The signature algorithm: keys of type {@code ssh-rsa} no longer sign with SHA-1. */
-        String algorithm() {
-            return type.equals("ssh-rsa") ? "rsa-sha2-512" : type;
-        }
-    }
+    record Identity(String type, byte[] blob, String comment) {}
 
     List<Identity> identities() throws IOException {
         Buffer.PlainBuffer answer = ask(new Buffer.PlainBuffer().putByte(REQUEST_IDENTITIES), IDENTITIES_ANSWER);
@@ -58,7 +52,7 @@ final class Agent {
                 .putByte(SIGN_REQUEST)
                 .putString(identity.blob())
                 .putString(data)
-                .putUInt32(identity.type().equals("ssh-rsa") ? RSA_SHA2_512 : 0);
+                .putUInt32(identity.type().startsWith("ssh-rsa") ? RSA_SHA2_512 : 0);
         return ask(request, SIGN_RESPONSE).readStringAsBytes();
     }
 

@@ -1,10 +1,13 @@
 package dev.quorate.adapter.remote.ssh;
 
+import com.hierynomus.sshj.key.KeyAlgorithm;
+import com.hierynomus.sshj.key.KeyAlgorithms;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import javax.net.SocketFactory;
@@ -15,6 +18,9 @@ import net.schmizz.sshj.Config;
 import net.schmizz.sshj.DefaultConfig;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.Factory;
+import net.schmizz.sshj.common.KeyType;
+import net.schmizz.sshj.signature.Signature;
+import net.schmizz.sshj.signature.SignatureRSA;
 import net.schmizz.sshj.transport.cipher.Cipher;
 
 /** Creates sshj clients, configured to avoid sshj's pitfalls. */
@@ -32,14 +38,18 @@ final class Clients {
     }
 
     /** A client that is not connected yet. */
-    SSHClient client(HostKeyCheck check) {
+    SSHClient client(HostKeyCheck check, Duration patience) {
         SSHClient client = new SSHClient(config);
         client.addHostKeyVerifier(check);
-        client.setSocketFactory(new ImmediateSockets());
-        client.setConnectTimeout((int) limits.connect().toMillis());
-        client.setTimeout((int) limits.connect().toMillis());
-        client.getTransport().setTimeoutMs((int) limits.connect().toMillis());
+        client.setTimeout((int) patience.toMillis());
+        client.getTransport().setTimeoutMs((int) patience.toMillis());
         return client;
+    }
+
+    /** Begins the protocol on a connected socket, which the client then owns. */
+    static void connect(SSHClient client, SshHop stop, Socket socket) throws IOException {
+        client.setSocketFactory(new GivenSocket(new ShortBannerSocket(socket)));
+        client.connect(stop.address(), stop.port());
     }
 
     /**
@@ -66,9 +76,21 @@ final class Clients {
         config.setKeyExchangeFactories(without(config.getKeyExchangeFactories(), Clients::isWeakKeyExchange));
         config.setCipherFactories(ciphers(config.getCipherFactories()));
         config.setMACFactories(without(config.getMACFactories(), name -> !name.startsWith("hmac-sha2")));
-        config.setKeyAlgorithms(
-                without(config.getKeyAlgorithms(), name -> name.startsWith("ssh-dss") || name.startsWith("ssh-rsa")));
+        config.setKeyAlgorithms(keyAlgorithms(config.getKeyAlgorithms()));
+        config.setVerifyHostKeyCertificates(false); // TrustedKeys does: sshj knows neither authorities nor aliases
         return config;
+    }
+
+    /** Certificates come first, as in OpenSSH. sshj has RSA certificates only with SHA-1. */
+    private static List<Factory.Named<KeyAlgorithm>> keyAlgorithms(List<Factory.Named<KeyAlgorithm>> known) {
+        List<Factory.Named<KeyAlgorithm>> algorithms =
+                new ArrayList<>(without(known, name -> name.startsWith("ssh-dss") || name.startsWith("ssh-rsa")));
+        for (Factory.Named<Signature> rsa :
+                List.of(new SignatureRSA.FactoryRSASHA512(), new SignatureRSA.FactoryRSASHA256())) {
+            algorithms.add(new KeyAlgorithms.Factory(KeyBlobs.certified(rsa.getName()), rsa, KeyType.RSA_CERT));
+        }
+        algorithms.sort(Comparator.comparing(algorithm -> !KeyBlobs.isCertificate(algorithm.getName())));
+        return algorithms;
     }
 
     /** The fastest cipher comes first: the server takes the first one that it knows. */
@@ -93,40 +115,37 @@ final class Clients {
                 .toList();
     }
 
-    /**
-     * Sends small packets at once: waiting for more data costs 40 ms per command. The sockets that sshj uses belong to
-     * channels, because waiting for a channel can be interrupted on any thread.
-     */
-    private static final class ImmediateSockets extends SocketFactory {
+    /** Hands sshj a socket that is connected already. */
+    private static final class GivenSocket extends SocketFactory {
 
-        @Override
-        public Socket createSocket() throws IOException {
-            return new ShortBannerSocket(immediate(SocketChannel.open().socket()));
+        private final Socket socket;
+
+        GivenSocket(Socket socket) {
+            this.socket = socket;
         }
 
         @Override
-        public Socket createSocket(String host, int port) throws IOException {
-            return immediate(new Socket(host, port));
+        public Socket createSocket() {
+            return socket;
         }
 
         @Override
-        public Socket createSocket(String host, int port, InetAddress localHost, int localPort) throws IOException {
-            return immediate(new Socket(host, port, localHost, localPort));
+        public Socket createSocket(String host, int port) {
+            return socket;
         }
 
         @Override
-        public Socket createSocket(InetAddress host, int port) throws IOException {
-            return immediate(new Socket(host, port));
+        public Socket createSocket(String host, int port, InetAddress localHost, int localPort) {
+            return socket;
         }
 
         @Override
-        public Socket createSocket(InetAddress host, int port, InetAddress localHost, int localPort)
-                throws IOException {
-            return immediate(new Socket(host, port, localHost, localPort));
+        public Socket createSocket(InetAddress host, int port) {
+            return socket;
         }
 
-        private static Socket immediate(Socket socket) throws IOException {
-            socket.setTcpNoDelay(true);
+        @Override
+        public Socket createSocket(InetAddress host, int port, InetAddress localHost, int localPort) {
             return socket;
         }
     }

@@ -23,6 +23,21 @@ final class ConnectFailure {
         return new OperatorException(failure(stop, e, limit), e);
     }
 
+    /** @param errors what the ProxyCommand wrote to its standard error */
+    static OperatorException ofProxy(SshHop stop, IOException e, String errors) {
+        boolean late = e instanceof HandshakeTimeoutException || isTimeout(e);
+        String why = late ? "no answer in time" : why(e);
+        if (!errors.isEmpty()) {
+            why = late ? why + ": " + errors : errors;
+        }
+        String hint = late ? "if the command is slow, raise ConnectTimeout in ~/.ssh/config; try: ssh " : "try: ssh ";
+        return new OperatorException(
+                bad(
+                        "cannot reach %s through its ProxyCommand: %s".formatted(stop, why),
+                        hint + stop.settings().destination()),
+                e);
+    }
+
     private static Failure failure(SshHop stop, IOException e, Duration limit) {
         if (cause(e, UnknownHostException.class).isPresent()) {
             return bad(

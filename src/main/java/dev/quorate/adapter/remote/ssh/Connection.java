@@ -1,7 +1,6 @@
 package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.base.concurrent.Daemons;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,19 +63,11 @@ final class Connection implements AutoCloseable {
     /** Closes all clients, but waits only briefly for servers that no longer respond. */
     @Override
     public void close() {
-        Thread closing = Daemons.start("ssh goodbye", () -> clients.reversed().forEach(Connection::close));
+        Thread closing = Daemons.start("ssh goodbye", () -> clients.reversed().forEach(SshHandshake::close));
         try {
             closing.join(CLOSING);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void close(SSHClient client) {
-        try {
-            client.close();
-        } catch (IOException _) {
-            return;
         }
     }
 }

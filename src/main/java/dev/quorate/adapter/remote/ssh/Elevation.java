@@ -61,6 +61,6 @@ sealed interface Elevation {
                 .array();
     }
 
-    /** Prints how the user can become root: {@code root}, {@code free}, {@code asks} or {@code none}. */
+    /** Prints how the user can become root: {@code root}, {@code free}, {@code asks}, {@code terminal}, {@code fails} or {@code none}. */
     ShellScript PROBE = ShellScript.file("way-to-root", "find out who is root");
 }

@@ -24,11 +24,23 @@ final class Elevator {
         if (sudo == Sudo.NONE) {
             return new Elevation.None();
         }
-        String found = probe(runner);
-        return switch (found) {
+        CommandResult probe = probe(runner);
+        return switch (probe.text().strip().lines().reduce("", (_, last) -> last)) {
             case "root" -> new Elevation.None();
             case "free" -> new Elevation.Free();
             case "asks" -> withPassword(runner, sudo);
+            case "terminal" ->
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "sudo of %s runs only on a terminal: sudoers has requiretty".formatted(runner.end()),
+                        "add 'Defaults:%s !requiretty' with visudo there, or log in as root: --ssh-user root"
+                                .formatted(runner.end().user()));
+            case "fails" ->
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "sudo fails for %s: %s"
+                                .formatted(runner.end(), probe.errorText().strip()),
+                        "repair sudo there until 'sudo true' works, or log in as root: --ssh-user root");
             default ->
                 throw OperatorException.of(
                         ExitCode.ERROR,
@@ -37,9 +49,9 @@ final class Elevator {
         };
     }
 
-    private static String probe(Runner runner) throws InterruptedException {
+    private static CommandResult probe(Runner runner) throws InterruptedException {
         ShellCommand probe = Elevation.PROBE.reads();
-        return runner.run(probe, new Elevation.None()).orThrow().text().strip();
+        return runner.run(probe, new Elevation.None()).orThrow();
     }
 
     private Elevation withPassword(Runner runner, Sudo sudo) throws InterruptedException {

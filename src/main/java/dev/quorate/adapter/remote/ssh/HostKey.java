@@ -1,11 +1,8 @@
 package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.base.files.Sha256;
-import java.security.PublicKey;
 import java.util.Arrays;
 import java.util.Base64;
-import net.schmizz.sshj.common.Buffer;
-import net.schmizz.sshj.common.KeyType;
 
 /**
  * The public key of a server.
@@ -15,9 +12,10 @@ import net.schmizz.sshj.common.KeyType;
  */
 public record HostKey(String type, byte[] blob) {
 
-    static HostKey of(PublicKey key) {
-        byte[] blob = new Buffer.PlainBuffer().putPublicKey(key).getCompactData();
-        return new HostKey(KeyType.fromKey(key).toString(), blob);
+    /** Of a certificate, this is the key that it is for. */
+    static HostKey of(byte[] blob) {
+        byte[] plain = KeyBlobs.plain(blob);
+        return new HostKey(KeyBlobs.type(plain), plain);
     }
 
     /** {@code SHA256:…} as OpenSSH shows it. */

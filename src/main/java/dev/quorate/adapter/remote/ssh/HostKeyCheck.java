@@ -1,5 +1,6 @@
 package dev.quorate.adapter.remote.ssh;
 
+import dev.quorate.base.failure.OperatorException;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.Optional;
@@ -12,38 +13,62 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostKeyCheck implements HostKeyVerifier {
 
-    private final SshHop stop;
-    private final KnownHosts known;
-    private volatile @Nullable HostKey seen;
+    private final TrustedKeys trusted;
+    private final List<String> algorithms;
+    private final boolean acceptNew;
+    private volatile @Nullable PresentedKey seen;
+    private volatile @Nullable HostKey accepted;
 
-    HostKeyCheck(SshHop stop, KnownHosts known) {
-        this.stop = stop;
-        this.known = known;
+    /** @param algorithms those to ask the server for first */
+    HostKeyCheck(TrustedKeys trusted, List<String> algorithms, boolean acceptNew) {
+        this.trusted = trusted;
+        this.algorithms = algorithms;
+        this.acceptNew = acceptNew;
     }
 
+    /** A connection outlives the certificate that it began with: when it renews its keys, the host key must only be the same. */
     @Override
     public boolean verify(String hostname, int port, PublicKey key) {
-        HostKey shown = HostKey.of(key);
-        seen = shown;
-        return switch (known.judge(stop.place(), shown)) {
-            case KnownHosts.Match.Known _ -> true;
-            case KnownHosts.Match.Unknown _ -> stop.acceptNew() && accepted(shown);
-            case KnownHosts.Match.Changed _, KnownHosts.Match.Revoked _ -> false;
-        };
+        PresentedKey presented = new PresentedKey(key);
+        if (accepted != null) {
+            return presented.key().equals(accepted);
+        }
+        seen = presented;
+        if (!accepts(presented)) {
+            return false;
+        }
+        accepted = presented.key();
+        return true;
     }
 
-    private boolean accepted(HostKey shown) {
-        known.add(stop.place(), shown);
-        return true;
+    /** This runs on a thread of sshj. Whoever connects checks a refused key again, and so meets the same failure. */
+    private boolean accepts(PresentedKey presented) {
+        try {
+            SeenHostKey checked = trusted.check(presented);
+            if (acceptNew && checked.standing() == SeenHostKey.Standing.UNKNOWN) {
+                checked.remember();
+                return true;
+            }
+            return checked.standing() == SeenHostKey.Standing.KNOWN;
+        } catch (OperatorException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     @Override
     public List<String> findExistingAlgorithms(String hostname, int port) {
-        return known.algorithms(stop.place());
+        return algorithms;
     }
 
     /** The key the server presented; empty if the handshake did not get that far. */
-    Optional<HostKey> seen() {
+    Optional<PresentedKey> seen() {
         return Optional.ofNullable(seen);
+    }
+
+    boolean refused() {
+        return seen != null && accepted == null;
     }
 }

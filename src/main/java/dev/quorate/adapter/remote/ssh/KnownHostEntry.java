@@ -6,6 +6,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -14,25 +15,37 @@ import javax.crypto.spec.SecretKeySpec;
  * One line of {@code known_hosts}.
  *
  * @param hosts patterns, or one hashed name
+ * @param key of a line with a certificate, the key that it is for
  * @param line counted from 1
  */
-record KnownHostEntry(List<String> hosts, HostKey key, boolean revoked, Path file, int line) {
+record KnownHostEntry(List<String> hosts, HostKey key, Marker marker, Path file, int line) {
 
     private static final String HASHED = "|1|";
 
-    /** Parses a line; empty for a comment, a certificate authority or anything that is not an entry. */
+    enum Marker {
+        NONE,
+        REVOKED,
+        CERT_AUTHORITY
+    }
+
+    /** Parses a line; empty for a comment or anything that is not an entry. */
     static Optional<KnownHostEntry> of(String text, Path file, int line) {
         List<String> words = List.of(text.strip().split("\\s+"));
-        boolean revoked = words.getFirst().equals("@revoked");
-        List<String> entry = revoked ? words.subList(1, words.size()) : words;
+        Marker marker = switch (words.getFirst()) {
+            case "@revoked" -> Marker.REVOKED;
+            case "@cert-authority" -> Marker.CERT_AUTHORITY;
+            default -> Marker.NONE;
+        };
+        List<String> entry = marker == Marker.NONE ? words : words.subList(1, words.size());
         if (entry.size() < 3
                 || entry.getFirst().startsWith("#")
                 || entry.getFirst().startsWith("@")) {
             return Optional.empty();
         }
         try {
-            HostKey key = new HostKey(entry.get(1), Base64.getDecoder().decode(entry.get(2)));
-            return Optional.of(new KnownHostEntry(List.of(entry.getFirst().split(",")), key, revoked, file, line));
+            byte[] blob = Base64.getDecoder().decode(entry.get(2));
+            HostKey key = KeyBlobs.isCertificate(entry.get(1)) ? HostKey.of(blob) : new HostKey(entry.get(1), blob);
+            return Optional.of(new KnownHostEntry(List.of(entry.getFirst().split(",", -1)), key, marker, file, line));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -40,7 +53,7 @@ record KnownHostEntry(List<String> hosts, HostKey key, boolean revoked, Path fil
 
     boolean isFor(String place) {
         if (hosts.getFirst().startsWith(HASHED)) {
-            return hashMatches(hosts.getFirst(), place);
+            return hashMatches(hosts.getFirst(), place.toLowerCase(Locale.ROOT));
         }
         return HostPattern.anyMatches(hosts, place);
     }

@@ -10,14 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The host keys an operator has accepted, as OpenSSH keeps them ({@code sshd(8)}, SSH_KNOWN_HOSTS FILE FORMAT): plain,
- * {@code [host]:port}, patterns, hashed, {@code @revoked}. Certificate authorities are ignored.
+ * {@code [host]:port}, patterns, hashed, {@code @revoked}, {@code @cert-authority}.
  *
  * <p>A key counts as changed if there are entries for the host and none of them has this key, whatever its type. The server
  * is asked for a key of a known type first, so a key of another type means that the server has none of the known types any
@@ -26,10 +24,17 @@ import java.util.Set;
 final class KnownHosts {
 
     private final List<Path> files;
+    private final List<String> printed;
 
     /** @param files new keys are added to the first; missing files count as empty */
     KnownHosts(List<Path> files) {
+        this(files, List.of());
+    }
+
+    /** @param printed further lines, from KnownHostsCommand */
+    KnownHosts(List<Path> files, List<String> printed) {
         this.files = List.copyOf(files);
+        this.printed = printed;
     }
 
     /** What the files say about a key. */
@@ -49,13 +54,15 @@ final class KnownHosts {
     Match judge(String place, HostKey key) {
         List<KnownHostEntry> entries = entriesFor(place);
         Optional<KnownHostEntry> revoked = entries.stream()
-                .filter(entry -> entry.revoked() && entry.key().equals(key))
+                .filter(entry -> entry.marker() == KnownHostEntry.Marker.REVOKED
+                        && entry.key().equals(key))
                 .findFirst();
         if (revoked.isPresent()) {
             return new Match.Revoked(revoked.get().file(), revoked.get().line());
         }
-        List<KnownHostEntry> trusted =
-                entries.stream().filter(entry -> !entry.revoked()).toList();
+        List<KnownHostEntry> trusted = entries.stream()
+                .filter(entry -> entry.marker() == KnownHostEntry.Marker.NONE)
+                .toList();
         if (trusted.stream().anyMatch(entry -> entry.key().equals(key))) {
             return new Match.Known();
         }
@@ -67,14 +74,22 @@ final class KnownHosts {
 
     /** The host key algorithms to ask a server for, because keys of these types are known; empty if none are. */
     List<String> algorithms(String place) {
-        Set<String> algorithms = new LinkedHashSet<>();
-        for (KnownHostEntry entry : entriesFor(place)) {
-            if (entry.key().type().equals("ssh-rsa")) {
-                algorithms.addAll(List.of("rsa-sha2-512", "rsa-sha2-256"));
-            }
-            algorithms.add(entry.key().type());
-        }
-        return List.copyOf(algorithms);
+        return keys(place, KnownHostEntry.Marker.NONE).stream()
+                .flatMap(key -> KeyBlobs.algorithms(key.type()).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The keys that may sign certificates for a host. */
+    List<HostKey> authorities(String place) {
+        return keys(place, KnownHostEntry.Marker.CERT_AUTHORITY);
+    }
+
+    private List<HostKey> keys(String place, KnownHostEntry.Marker marker) {
+        return entriesFor(place).stream()
+                .filter(entry -> entry.marker() == marker)
+                .map(KnownHostEntry::key)
+                .toList();
     }
 
     /** Adds a key to the first file, which is created if missing. Several threads may add keys at the same time. */
@@ -100,24 +115,19 @@ final class KnownHosts {
     private List<KnownHostEntry> entriesFor(String place) {
         List<KnownHostEntry> found = new ArrayList<>();
         for (Path file : files) {
-            List<String> lines = lines(file);
-            for (int index = 0; index < lines.size(); index++) {
-                KnownHostEntry.of(lines.get(index), file, index + 1)
-                        .filter(entry -> entry.isFor(place))
-                        .ifPresent(found::add);
+            if (Files.exists(file)) {
+                found.addAll(entries(SshConfigFiles.lines(file), file));
             }
         }
-        return found;
+        found.addAll(entries(printed, KnownHostsCommand.SOURCE));
+        return found.stream().filter(entry -> entry.isFor(place)).toList();
     }
 
-    private static List<String> lines(Path file) {
-        if (!Files.exists(file)) {
-            return List.of();
+    private static List<KnownHostEntry> entries(List<String> lines, Path source) {
+        List<KnownHostEntry> entries = new ArrayList<>();
+        for (int index = 0; index < lines.size(); index++) {
+            KnownHostEntry.of(lines.get(index), source, index + 1).ifPresent(entries::add);
         }
-        try {
-            return TextFile.decode(Files.readAllBytes(file)).lines().toList();
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot read %s: %s".formatted(file, e.getMessage()));
-        }
+        return entries;
     }
 }

@@ -1,21 +1,33 @@
 package dev.quorate.adapter.remote.ssh;
 
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
-/** The key a host presented, and what is known about that host. */
+/** The key a host presented, and what was known about it at that time. */
 public final class SeenHostKey {
 
     private final SshHop stop;
     private final HostKey key;
-    private final KnownHosts known;
+    private final Standing standing;
+    private final Optional<Failure> refusal;
+    private final Optional<String> certificateFault;
 
-    SeenHostKey(SshHop stop, HostKey key, KnownHosts known) {
+    /** @param refusal empty if the key is known */
+    SeenHostKey(SshHop stop, HostKey key, Standing standing, Optional<Failure> refusal) {
+        this(stop, key, standing, refusal, Optional.empty());
+    }
+
+    private SeenHostKey(
+            SshHop stop, HostKey key, Standing standing, Optional<Failure> refusal, Optional<String> certificateFault) {
         this.stop = stop;
         this.key = key;
-        this.known = known;
+        this.standing = standing;
+        this.refusal = refusal;
+        this.certificateFault = certificateFault;
     }
 
     /** Whether a key is known. */
@@ -24,6 +36,10 @@ public final class SeenHostKey {
         UNKNOWN,
         CHANGED,
         REVOKED
+    }
+
+    SeenHostKey withCertificateFault(String fault) {
+        return new SeenHostKey(stop, key, standing, refusal, Optional.of("its certificate " + fault));
     }
 
     /** The operator's name for the host. */
@@ -41,34 +57,46 @@ public final class SeenHostKey {
     }
 
     public Standing standing() {
-        return switch (known.judge(stop.place(), key)) {
-            case KnownHosts.Match.Known _ -> Standing.KNOWN;
-            case KnownHosts.Match.Unknown _ -> Standing.UNKNOWN;
-            case KnownHosts.Match.Changed _ -> Standing.CHANGED;
-            case KnownHosts.Match.Revoked _ -> Standing.REVOKED;
-        };
+        return standing;
+    }
+
+    /** Why the certificate that came with the key does not count; empty if it does, or if there is none. */
+    public Optional<String> certificateFault() {
+        return certificateFault;
     }
 
     /** @throws OperatorException if the key has changed or is revoked, naming file and line */
     public void refuseContradiction() {
-        Failure failure = switch (known.judge(stop.place(), key)) {
-            case KnownHosts.Match.Changed changed -> HostKeyMessages.changed(stop, key, changed);
-            case KnownHosts.Match.Revoked revoked -> HostKeyMessages.revoked(stop, key, revoked);
-            case KnownHosts.Match.Known _, KnownHosts.Match.Unknown _ -> null;
-        };
-        if (failure != null) {
-            throw new OperatorException(failure);
+        if (standing != Standing.UNKNOWN) {
+            requireKnown();
         }
     }
 
-    /** The file {@link #remember} writes to. */
+    void requireKnown() {
+        if (refusal.isPresent()) {
+            Failure failure = refusal.get();
+            String what = failure.what() + certificateFault.map("; "::concat).orElse("");
+            throw new OperatorException(new Failure(what, failure.hint(), ExitCode.BAD_CONNECTION));
+        }
+    }
+
+    /**
+     * The file {@link #remember} writes to.
+     *
+     * @throws OperatorException if the configuration allows none
+     */
     public Path file() {
-        return stop.knownHosts().getFirst();
+        return stop.knownHosts().stream()
+                .findFirst()
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "cannot remember the host key of %s: UserKnownHostsFile names no file".formatted(stop),
+                        "name one in ~/.ssh/config or with --known-hosts"));
     }
 
     /** Adds the key to the known hosts. */
     public void remember() {
-        known.add(stop.place(), key);
+        new KnownHosts(List.of(file())).add(stop.knownAs(), key);
     }
 
     /** The keys in {@code keys} that nobody has accepted yet. */

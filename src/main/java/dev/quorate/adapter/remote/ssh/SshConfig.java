@@ -1,35 +1,35 @@
 package dev.quorate.adapter.remote.ssh;
 
-import dev.quorate.base.environment.SmallFile;
+import dev.quorate.adapter.remote.ssh.SshConfigFiles.Setting;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.TextFile;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The settings of a host in {@code ~/.ssh/config} that {@link Routes} needs: Host with patterns and negation, HostName, User,
- * Port, IdentityFile, IdentitiesOnly, ProxyJump, UserKnownHostsFile, Include. As in OpenSSH, the first value found counts,
- * and identity files add up ({@code ssh_config(5)}). A {@code Match} block counts only as {@code Match all}; other settings
- * are ignored.
+ * Reads {@code ~/.ssh/config} and the system's {@code ssh_config} without OpenSSH. As there, the first value found counts, and
+ * identity files add up. Where the route or the trust depends on something that only OpenSSH can evaluate, such as
+ * {@code Match exec}, the host is refused and the line is named.
  */
 final class SshConfig {
 
+    static final Path SYSTEM = Path.of("/etc/ssh/ssh_config");
+
     private static final int DEEPEST_INCLUDE = 16;
-    private static final Pattern LINE = Pattern.compile("\\s*(\\w+)(?:\\s*=\\s*|\\s+)(.*?)\\s*");
-    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
+    private static final Pattern ROUTE_OR_TRUST = Pattern.compile("hostname|user|port|proxy.*|bind.*|addressfamily"
+            + "|canonicalizehostname|.*hostkey.*|.*knownhosts(file|command)|checkhostip|casignaturealgorithms");
 
     private final Path home;
 
@@ -37,127 +37,208 @@ final class SshConfig {
         this.home = home;
     }
 
-    /** The settings found, by keyword in lower case. */
-    record Found(Map<String, String> values, List<String> identities) {
+    Path file() {
+        return home.resolve(".ssh/config");
+    }
 
-        Optional<String> value(String keyword) {
-            return Optional.ofNullable(values.get(keyword));
+    /**
+     * @param given settings that count before those of the files, by keyword
+     * @param withoutSsh why {@code ssh -G} has not resolved the settings, for messages
+     */
+    SshOptions lookUp(String typed, Map<String, String> given, String withoutSsh) {
+        var search = new Search(typed, withoutSsh);
+        given.forEach((keyword, value) -> search.words.put(keyword, List.of(value)));
+        walk(search);
+        return search.options();
+    }
+
+    /** The words of all lines by keyword, whichever hosts they are for. */
+    Map<String, List<List<String>>> everyLine() {
+        Map<String, List<List<String>>> lines = new HashMap<>();
+        walk(new Visitor() {
+            @Override
+            public Block enter(Setting header) {
+                return Block.APPLIES;
+            }
+
+            @Override
+            public void take(Setting setting, Block block) {
+                lines.computeIfAbsent(setting.keyword(), _ -> new ArrayList<>()).add(setting.words());
+            }
+        });
+        return lines;
+    }
+
+    /** @param undecided the {@code Match} line on which it depends whether the block applies */
+    private record Block(boolean skipped, Optional<Setting> undecided) {
+        static final Block APPLIES = new Block(false, Optional.empty());
+        static final Block SKIPPED = new Block(true, Optional.empty());
+
+        Block within(Block outer) {
+            return new Block(skipped, undecided.or(outer::undecided));
         }
     }
 
-    /** One search through the files for one host. */
-    private record Search(String alias, Found found, Deque<Path> reading) {}
+    private interface Visitor {
+        Block enter(Setting header);
 
-    Found lookUp(String alias) {
-        Search search = new Search(alias, new Found(new LinkedHashMap<>(), new ArrayList<>()), new ArrayDeque<>());
-        read(home.resolve(".ssh/config"), search);
-        return search.found();
+        void take(Setting setting, Block block);
     }
 
-    private void read(Path file, Search search) {
+    /** @param base the folder in which {@code Include} looks */
+    private record Walk(Visitor visitor, Path base, Deque<Path> reading) {}
+
+    private void walk(Visitor visitor) {
+        read(file(), Block.APPLIES, new Walk(visitor, home.resolve(".ssh"), new ArrayDeque<>()));
+        read(SYSTEM, Block.APPLIES, new Walk(visitor, SYSTEM.resolveSibling(""), new ArrayDeque<>()));
+    }
+
+    private void read(Path file, Block outer, Walk walk) {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             return;
         }
-        Path real = real(file);
-        if (search.reading().contains(real)) {
+        Path real = SshConfigFiles.real(file);
+        requireNoLoop(real, walk.reading());
+        walk.reading().addLast(real);
+        Block block = outer;
+        for (Setting setting : SshConfigFiles.settings(file)) {
+            if (setting.keyword().equals("host") || setting.keyword().equals("match")) {
+                block = walk.visitor().enter(setting).within(outer);
+            } else if (!block.skipped() && setting.keyword().equals("include")) {
+                include(setting, block, walk);
+            } else if (!block.skipped() && !setting.words().isEmpty()) {
+                walk.visitor().take(setting, block);
+            }
+        }
+        walk.reading().removeLast();
+    }
+
+    private static void requireNoLoop(Path file, Deque<Path> reading) {
+        if (reading.contains(file)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    search.reading().peekFirst() + " includes itself"
-                            + (search.reading().size() == 1 ? "" : ", by " + real),
-                    "remove the Include that leads back to " + real);
+                    reading.peekFirst() + " includes itself" + (reading.size() == 1 ? "" : ", by " + file),
+                    "remove the Include that leads back to " + file);
         }
-        if (search.reading().size() > DEEPEST_INCLUDE) {
+        if (reading.size() > DEEPEST_INCLUDE) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     file + " is included through more than " + DEEPEST_INCLUDE + " files",
                     "ssh would refuse it too: include it from fewer");
         }
-        search.reading().addLast(real);
-        lines(file, search);
-        search.reading().removeLast();
     }
 
-    private static Path real(Path file) {
-        try {
-            return file.toRealPath();
-        } catch (IOException e) {
-            throw cannotRead(file, e);
+    private void include(Setting setting, Block block, Walk walk) {
+        for (String word : setting.words()) {
+            List<Path> files = word.startsWith("~/")
+                    ? SshConfigFiles.matching(home, "." + word.substring(1))
+                    : SshConfigFiles.matching(walk.base(), word);
+            files.forEach(file -> read(file, block, walk));
         }
     }
 
-    private void lines(Path file, Search search) {
-        boolean applies = true;
-        for (String line : lines(file)) {
-            Matcher parts = LINE.matcher(line);
-            if (line.isBlank() || line.stripLeading().startsWith("#") || !parts.matches()) {
-                continue;
+    /** One search through the files for one host. */
+    private final class Search implements Visitor {
+
+        private final String typed;
+        private final String withoutSsh;
+        private final Map<String, List<String>> words = new LinkedHashMap<>();
+        private final Set<String> undecided = new LinkedHashSet<>();
+
+        Search(String typed, String withoutSsh) {
+            this.typed = typed;
+            this.withoutSsh = withoutSsh;
+        }
+
+        SshOptions options() {
+            return new SshOptions(words, List.copyOf(undecided));
+        }
+
+        @Override
+        public Block enter(Setting header) {
+            if (header.keyword().equals("host")) {
+                return HostPattern.anyMatches(header.words(), typed) ? Block.APPLIES : Block.SKIPPED;
             }
-            String keyword = parts.group(1).toLowerCase(Locale.ROOT);
-            List<String> words = words(parts.group(2));
-            switch (keyword) {
-                case "host" -> applies = HostPattern.anyMatches(words, search.alias());
-                case "match" -> applies = words.equals(List.of("all"));
-                case "include" -> include(applies ? words : List.of(), search);
-                default -> take(keyword, applies ? words : List.of(), search.found());
+            Block block = Block.APPLIES;
+            Deque<String> rest = new ArrayDeque<>();
+            header.words().forEach(word -> rest.addAll(List.of(word.split("(?<=^!?[a-zA-Z]{1,20})=", 2))));
+            while (!rest.isEmpty()) {
+                String criterion = rest.removeFirst().toLowerCase(Locale.ROOT);
+                Optional<Boolean> met = isMet(criterion.replaceFirst("^!", ""), rest);
+                if (met.isEmpty()) {
+                    block = new Block(false, Optional.of(header));
+                } else if (met.get() == criterion.startsWith("!")) {
+                    return Block.SKIPPED;
+                }
+            }
+            return block;
+        }
+
+        /** Takes the criterion's argument from {@code rest}. Empty if only OpenSSH can decide. */
+        private Optional<Boolean> isMet(String criterion, Deque<String> rest) {
+            if (criterion.equals("all")) {
+                return Optional.of(true);
+            }
+            if (criterion.equals("final") || criterion.equals("canonical") || rest.isEmpty()) {
+                return Optional.empty();
+            }
+            List<String> patterns = List.of(rest.removeFirst().split(","));
+            var soFar = new SshTokens(Map.of(), typed, options(), home);
+            return Optional.ofNullable(
+                            switch (criterion) {
+                                case "host" -> soFar.address();
+                                case "originalhost" -> typed;
+                                case "user" -> soFar.user();
+                                case "localuser" -> SshTokens.localUser();
+                                default -> null;
+                            })
+                    .map(name -> HostPattern.anyMatches(patterns, name));
+        }
+
+        @Override
+        public void take(Setting setting, Block block) {
+            String keyword = setting.keyword();
+            if (isSet(keyword)) {
+                return;
+            }
+            if (block.undecided().isPresent()) {
+                if (ROUTE_OR_TRUST.matcher(keyword).matches()) {
+                    throw needsSsh(block.undecided().get());
+                }
+                undecided.add(block.undecided().get().toString());
+                return;
+            }
+            if (SshOptions.COMMANDS.contains(keyword) && !setting.rest().equalsIgnoreCase("none")) {
+                requireOwnFile(setting);
+            }
+            words.computeIfAbsent(keyword, _ -> new ArrayList<>()).addAll(setting.words());
+            if (keyword.equals("canonicalizehostname") && !options().is(keyword, "no")) {
+                throw needsSsh(setting);
             }
         }
-    }
 
-    private static void take(String keyword, List<String> words, Found found) {
-        if (words.isEmpty()) {
-            return;
+        /** Of ProxyJump and ProxyCommand, the first one counts. */
+        private boolean isSet(String keyword) {
+            if (keyword.equals("proxyjump") || keyword.equals("proxycommand")) {
+                return words.containsKey("proxyjump") || words.containsKey("proxycommand");
+            }
+            return words.containsKey(keyword) && !SshOptions.REPEATED.contains(keyword);
         }
-        if (keyword.equals("identityfile")) {
-            found.identities().add(words.getFirst());
-        } else {
-            found.values().putIfAbsent(keyword, words.getFirst());
-        }
-    }
 
-    private void include(List<String> words, Search search) {
-        for (String word : words) {
-            Path pattern = home.resolve(".ssh").resolve(expanded(word));
-            matching(pattern).forEach(file -> read(file, search));
+        private void requireOwnFile(Setting command) {
+            if (SshConfigFiles.othersMayWrite(command.file())) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "%s is not run, because other users can change that file".formatted(command),
+                        "make the file your own, then: chmod go-w " + command.file());
+            }
         }
-    }
 
-    private static List<Path> matching(Path pattern) {
-        Path folder = pattern.getParent();
-        if (folder == null || !Files.isDirectory(folder)) {
-            return List.of();
+        private OperatorException needsSsh(Setting setting) {
+            return OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the connection to %s depends on %s, which only ssh can evaluate".formatted(typed, setting),
+                    withoutSsh);
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, String.valueOf(pattern.getFileName()))) {
-            List<Path> found = new ArrayList<>();
-            files.forEach(found::add);
-            return found.stream().sorted().toList();
-        } catch (IOException e) {
-            throw cannotRead(pattern, e);
-        }
-    }
-
-    /** The path with a leading {@code ~} replaced by the home directory. */
-    String expanded(String path) {
-        return path.equals("~") || path.startsWith("~/") ? home + path.substring(1) : path;
-    }
-
-    private static List<String> words(String text) {
-        List<String> words = new ArrayList<>();
-        Matcher word = WORD.matcher(text);
-        while (word.find() && !word.group().startsWith("#")) {
-            words.add(word.group(1) != null ? word.group(1) : word.group(2));
-        }
-        return words;
-    }
-
-    private static List<String> lines(Path file) {
-        try {
-            return TextFile.decode(SmallFile.read(file)).lines().toList();
-        } catch (IOException e) {
-            throw cannotRead(file, e);
-        }
-    }
-
-    private static OperatorException cannotRead(Path file, IOException e) {
-        return OperatorException.of(ExitCode.IO, "cannot read %s: %s".formatted(file, e.getMessage()));
     }
 }

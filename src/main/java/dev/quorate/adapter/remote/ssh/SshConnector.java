@@ -5,9 +5,9 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.userauth.UserAuthException;
-import org.jspecify.annotations.Nullable;
 
 /** Opens connections server by server, and checks the host key of each before logging in. */
 final class SshConnector {
@@ -45,17 +45,9 @@ final class SshConnector {
     /** The key a host presents, and what is known about it. Logs in to the jump hosts, but not to the host itself. */
     SeenHostKey look(SshSettings settings) throws InterruptedException {
         return before(settings, (last, connection) -> {
-            KnownHosts known = new KnownHosts(last.knownHosts());
-            HostKeyCheck check = new HostKeyCheck(last, known);
-            try (SSHClient client = joined(clients.client(check), last, connection)) {
-                assert client.isConnected();
-            } catch (IOException e) {
-                if (check.seen().isEmpty()) {
-                    throw failure(last, e);
-                }
-            }
-            HostKey key = check.seen().orElseThrow();
-            return new SeenHostKey(last, key, known);
+            Contact contact = contact(last, connection, false);
+            contact.client().ifPresent(SshHandshake::close);
+            return new TrustedKeys(last).check(contact.key());
         });
     }
 
@@ -92,62 +84,52 @@ final class SshConnector {
         }
     }
 
+    /** @param client empty if the key was refused */
+    private record Contact(Optional<SSHClient> client, PresentedKey key) {}
+
     private SSHClient reach(SshHop stop, Connection before) throws InterruptedException {
-        KnownHosts known = new KnownHosts(stop.knownHosts());
-        HostKeyCheck check = new HostKeyCheck(stop, known);
-        try {
-            return joined(clients.client(check), stop, before);
-        } catch (IOException e) {
-            HostKey key = check.seen().orElse(null);
-            if (key == null || known.judge(stop.place(), key) instanceof KnownHosts.Match.Known) {
-                throw failure(stop, e);
-            }
-            admit(stop, key, known);
+        Contact first = contact(stop, before, stop.acceptNew());
+        if (first.client().isPresent()) {
+            return first.client().get();
         }
-        try {
-            return joined(clients.client(new HostKeyCheck(stop, known)), stop, before);
-        } catch (IOException e) {
-            throw failure(stop, e);
+        admit(stop, new TrustedKeys(stop).check(first.key()));
+        Contact second = contact(stop, before, false);
+        if (second.client().isEmpty()) {
+            new TrustedKeys(stop).check(second.key()).requireKnown();
         }
+        return second.client()
+                .orElseThrow(() -> ConnectFailure.of(
+                        stop, new IOException("the check of its host key gave differing results"), limits.connect()));
     }
 
-    private SSHClient joined(SSHClient client, SshHop stop, Connection before) throws IOException {
-        try (HandshakeLimit watch = HandshakeLimit.over(client, limits.handshake())) {
-            try {
-                join(client, stop, before);
-                return client;
-            } catch (IOException | RuntimeException e) { // sshj throws an IllegalStateException if the server has gone
-                throw watch.explain(e);
-            }
-        } catch (IOException e) {
-            client.close();
-            throw e;
+    /** A certificate that is not accepted may be for a key of another type than the known one, which the server has too. */
+    private Contact contact(SshHop stop, Connection before, boolean acceptNew) throws InterruptedException {
+        TrustedKeys trusted = new TrustedKeys(stop);
+        Contact contact = contact(stop, before, new HostKeyCheck(trusted, trusted.algorithms(true), acceptNew));
+        if (contact.client().isEmpty()
+                && contact.key().authority().isPresent()
+                && trusted.check(contact.key()).standing() == SeenHostKey.Standing.CHANGED) {
+            Contact bare = contact(stop, before, new HostKeyCheck(trusted, trusted.algorithms(false), false));
+            return bare.client().isPresent() ? bare : contact;
         }
+        return contact;
     }
 
-    private static void join(SSHClient client, SshHop stop, Connection before) throws IOException {
-        @Nullable SSHClient previous = before.last();
-        if (previous == null) {
-            client.connect(stop.address(), stop.port());
+    private Contact contact(SshHop stop, Connection before, HostKeyCheck check) throws InterruptedException {
+        Optional<SSHClient> client = new SshHandshake(clients, stop, limits).open(check, before);
+        return new Contact(client, check.seen().orElseThrow());
+    }
+
+    private void admit(SshHop stop, SeenHostKey seen) throws InterruptedException {
+        if (seen.standing() == SeenHostKey.Standing.UNKNOWN && (stop.acceptNew() || operatorTrusts(stop, seen))) {
+            seen.remember();
         } else {
-            client.connectVia(previous.newDirectConnection(stop.address(), stop.port()));
+            seen.requireKnown();
         }
     }
 
-    private void admit(SshHop stop, HostKey key, KnownHosts known) throws InterruptedException {
-        switch (known.judge(stop.place(), key)) {
-            case KnownHosts.Match.Known _ -> {}
-            case KnownHosts.Match.Unknown _ -> {
-                if (!secrets.person() || !secrets.agrees(HostKeyMessages.question(stop, key))) {
-                    throw new OperatorException(HostKeyMessages.unknown(stop, key));
-                }
-                known.add(stop.place(), key);
-            }
-            case KnownHosts.Match.Changed changed ->
-                throw new OperatorException(HostKeyMessages.changed(stop, key, changed));
-            case KnownHosts.Match.Revoked revoked ->
-                throw new OperatorException(HostKeyMessages.revoked(stop, key, revoked));
-        }
+    private boolean operatorTrusts(SshHop stop, SeenHostKey seen) throws InterruptedException {
+        return !stop.strict() && secrets.person() && secrets.agrees(HostKeyMessages.question(stop, seen));
     }
 
     private void logIn(SSHClient client, SshHop stop) throws InterruptedException {

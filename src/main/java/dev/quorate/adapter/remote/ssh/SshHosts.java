@@ -18,15 +18,11 @@ public final class SshHosts implements AutoCloseable {
     /** Each job has its own connections, because a host is busy while its login waits for an answer. */
     private final JobLocal<Map<SshSettings, SshHost>> hosts = new JobLocal<>(ConcurrentHashMap::new, SshHosts::close);
 
-    /** @param environment the environment variables; {@code HOME} and {@code SSH_AUTH_SOCK} are used */
+    /** @param environment the environment variables; {@code HOME}, {@code PATH} and {@code SSH_AUTH_SOCK} are used, and commands of the SSH configuration get all */
     public SshHosts(SshQuestions questions, Map<String, String> environment, SshLimits limits) {
         Secrets secrets = new Secrets(questions);
         connector = new SshConnector(
-                new Clients(limits),
-                new Routes(environment),
-                new Authentication(secrets, environment),
-                secrets,
-                limits);
+                new Clients(limits), new Routes(environment), new Authentication(secrets), secrets, limits);
         elevator = new Elevator(secrets, passwords);
     }
 

@@ -7,8 +7,9 @@
  * the operator is asked: an unknown key ends the first connection and is shown, and a second connection is made if the
  * operator accepts it.
  *
- * <p>This package parses {@code ~/.ssh/config} and {@code known_hosts} itself: sshj 0.40 cannot read the former, and does not
- * report which line of the latter contradicts a changed key.
+ * <p>{@code ssh -G} resolves the configuration of a host, so that it means what it means to {@code ssh}; a reader of our own
+ * serves machines without OpenSSH. Both yield {@code SshOptions}. A setting that changes the route or the trust is applied or
+ * named in a message. {@code known_hosts} is parsed here, because sshj does not report which line contradicts a changed key.
  */
 @NullMarked
 package dev.quorate.adapter.remote.ssh;

@@ -25,6 +25,7 @@ final class HostTrust {
         List<SeenHostKey> keys = CommandAnswer.values(answers);
         line.print(new HostTrustView(keys));
         List<SeenHostKey> unknown = SeenHostKey.unknown(keys);
+        unknown.forEach(key -> key.certificateFault().ifPresent(fault -> line.note(key.host() + ": " + fault)));
         if (unknown.isEmpty()) {
             line.note("no unknown host key");
         } else if (line.dryRun()) {

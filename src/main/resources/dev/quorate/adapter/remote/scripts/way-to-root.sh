@@ -1,11 +1,19 @@
 #!/bin/sh
-# How this user becomes root: root, free (sudo without a password), asks (sudo with one) or none.
+# How this user becomes root: root, free (sudo without a password), asks (sudo with one) or none. If sudo does not work:
+# terminal (sudoers has requiretty), or fails, with sudo's message on standard error.
 if [ "$(id -u)" = 0 ]; then
     echo root
 elif ! command -v sudo >/dev/null; then
     echo none
-elif sudo -n true 2>/dev/null; then
+elif said=$(LC_ALL=C sudo -n true 2>&1); then
     echo free
 else
-    echo asks
+    case $said in
+    *'must have a tty'*) echo terminal ;;
+    *assword*required* | *uthentication*required*) echo asks ;;
+    *)
+        printf '%s\n' "${said:-it printed no reason}" >&2
+        echo fails
+        ;;
+    esac
 fi

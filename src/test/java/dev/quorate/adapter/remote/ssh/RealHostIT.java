@@ -10,6 +10,7 @@ import dev.quorate.testing.hosts.TestHosts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +68,25 @@ class RealHostIT {
                 .hasMessageStartingWith("sudo needs a password for etcd1 (ops@");
         assertThatThrownBy(() -> userOf(new Answers("a", "b", "c"), ops().withSudo(Sudo.AUTO)))
                 .hasMessageStartingWith("sudo refuses the password of etcd1 (ops@");
+    }
+
+    @Test
+    void namesWhatKeepsSudoFromWorkingAndAsksForNoPassword() throws Exception {
+        SshSettings deploy = fixture.settings("etcd1", "deploy").withSudo(Sudo.AUTO);
+        try {
+            hosts.run("etcd1", "sh", "-c", "echo 'Defaults requiretty' >/etc/sudoers.d/tty");
+            for (SshSettings user : List.of(deploy, ops().withSudo(Sudo.AUTO))) {
+                assertThatThrownBy(() -> userOf(new Answers(), user)).hasMessageEndingWith("sudoers has requiretty");
+            }
+            hosts.run("etcd1", "sh", "-c", "echo 'Defaults:deploy !requiretty' >>/etc/sudoers.d/tty");
+            assertThat(userOf(new Answers(), deploy)).isEqualTo("root");
+            hosts.run("etcd1", "chmod", "u-s", "/usr/bin/sudo");
+            assertThatThrownBy(() -> userOf(new Answers(), deploy))
+                    .hasMessageStartingWith("sudo fails for etcd1 (deploy@")
+                    .hasMessageContaining("setuid bit");
+        } finally {
+            hosts.run("etcd1", "sh", "-c", "rm -f /etc/sudoers.d/tty; chmod u+s /usr/bin/sudo");
+        }
     }
 
     @Test

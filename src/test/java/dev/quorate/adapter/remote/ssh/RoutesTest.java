@@ -101,7 +101,7 @@ class RoutesTest {
 
         assertThat(stop.user()).isEqualTo("first");
         assertThat(stop.identities()).containsExactly(home.resolve(".ssh/etcd1-first"), Path.of("/keys/with blank"));
-        assertThat(way("secret")).containsExactly("second@secret");
+        assertThat(way("secret")).containsExactly("matched@secret");
     }
 
     @ParameterizedTest
@@ -139,7 +139,7 @@ class RoutesTest {
         Files.write(home.resolve(".ssh/config"), List.of(lines));
     }
 
-    private SshHop stop(String word) {
+    private SshHop stop(String word) throws InterruptedException {
         return routes().to(SshSettings.of(word)).getLast();
     }
 
@@ -147,11 +147,11 @@ class RoutesTest {
         return new Routes(Map.of("HOME", home.toString()));
     }
 
-    private List<String> way(String word) {
+    private List<String> way(String word) throws InterruptedException {
         return logins(SshSettings.of(word));
     }
 
-    private List<String> logins(SshSettings settings) {
+    private List<String> logins(SshSettings settings) throws InterruptedException {
         return routes().to(settings).stream().map(SshHop::login).toList();
     }
 }

@@ -8,16 +8,24 @@ import net.schmizz.sshj.transport.TransportException;
 import net.schmizz.sshj.userauth.UserAuthException;
 import net.schmizz.sshj.userauth.method.AbstractAuthMethod;
 
-/** Logs in with a key of the agent (RFC 4252, 7): asks whether the server accepts the key, then signs. */
-final class AgentAuthentication extends AbstractAuthMethod {
+/** Logs in with a key of the agent or with a certificate (RFC 4252, 7): asks whether the server accepts it, then signs. */
+final class KeyAuthentication extends AbstractAuthMethod {
 
-    private final Agent agent;
-    private final Agent.Identity identity;
+    private final byte[] blob;
+    private final Signer signer;
 
-    AgentAuthentication(Agent agent, Agent.Identity identity) {
+    /** Whatever has the private key. */
+    @FunctionalInterface
+    interface Signer {
+        /** The signature as the protocol encodes it: algorithm and bytes. */
+        byte[] sign(byte[] data) throws IOException;
+    }
+
+    /** @param blob the key or certificate to offer */
+    KeyAuthentication(byte[] blob, Signer signer) {
         super("publickey");
-        this.agent = agent;
-        this.identity = identity;
+        this.blob = blob;
+        this.signer = signer;
     }
 
     @Override
@@ -28,8 +36,8 @@ final class AgentAuthentication extends AbstractAuthMethod {
     private SSHPacket request(boolean signed) throws UserAuthException {
         return super.buildReq()
                 .putBoolean(signed)
-                .putString(identity.algorithm())
-                .putString(identity.blob());
+                .putString(KeyBlobs.algorithms(KeyBlobs.type(blob)).getFirst())
+                .putString(blob);
     }
 
     @Override
@@ -41,7 +49,7 @@ final class AgentAuthentication extends AbstractAuthMethod {
         }
     }
 
-    /** If the agent fails to sign, the signature is empty: the server refuses it and the next key is tried. */
+    /** If signing fails, the signature is empty: the server refuses it and the next key is tried. */
     private SSHPacket signedRequest() throws UserAuthException {
         SSHPacket request = request(true);
         byte[] signed = new Buffer.PlainBuffer()
@@ -49,7 +57,7 @@ final class AgentAuthentication extends AbstractAuthMethod {
                 .putBuffer(request)
                 .getCompactData();
         try {
-            return request.putString(agent.sign(identity, signed));
+            return request.putString(signer.sign(signed));
         } catch (IOException e) {
             return request.putString(new byte[0]);
         }

@@ -1,0 +1,94 @@
+package dev.quorate.adapter.remote.ssh;
+
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Connects to a server over TCP, as AddressFamily, BindAddress and BindInterface say. */
+final class DirectSocket {
+
+    private DirectSocket() {}
+
+    /** A setting that cannot be applied on this machine. The message names it. */
+    static final class SettingException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        SettingException(String message) {
+            super(message);
+        }
+    }
+
+    /** Tries the addresses of the server in turn, but waits for only one that does not answer. */
+    static Socket connect(SshHop stop, Duration limit) throws IOException {
+        List<InetAddress> addresses = addresses(stop);
+        for (InetAddress address : addresses.subList(0, addresses.size() - 1)) {
+            try {
+                return connect(stop, address, limit);
+            } catch (SocketException | SettingException _) {
+                // the failure of the last address is reported
+            }
+        }
+        return connect(stop, addresses.getLast(), limit);
+    }
+
+    /** At least one. */
+    static List<InetAddress> addresses(SshHop stop) throws IOException {
+        SshOptions options = stop.options();
+        List<InetAddress> addresses = Stream.of(InetAddress.getAllByName(stop.address()))
+                .filter(address -> !options.is("addressfamily", address instanceof Inet4Address ? "inet6" : "inet"))
+                .toList();
+        if (addresses.isEmpty()) {
+            throw new SettingException("it has no address of the kind that AddressFamily allows");
+        }
+        return addresses;
+    }
+
+    /**
+     * Small packets are sent at once: waiting for more data costs 40 ms per command. The socket belongs to a channel, because
+     * waiting for a channel can be interrupted on any thread.
+     */
+    private static Socket connect(SshHop stop, InetAddress address, Duration limit) throws IOException {
+        Socket socket = SocketChannel.open().socket();
+        try {
+            socket.setTcpNoDelay(true);
+            bind(socket, stop.options(), address);
+            socket.connect(new InetSocketAddress(address, stop.port()), (int) limit.toMillis());
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private static void bind(Socket socket, SshOptions options, InetAddress server) throws SettingException {
+        Optional<String> address = options.value("bindaddress");
+        Optional<String> name = address.or(() -> options.value("bindinterface"));
+        if (name.isEmpty()) {
+            return;
+        }
+        try {
+            InetAddress local = (address.isPresent() ? Stream.of(InetAddress.getAllByName(name.get())) : of(name.get()))
+                    .filter(each -> each instanceof Inet4Address == server instanceof Inet4Address)
+                    .min(Comparator.comparing(InetAddress::isLinkLocalAddress))
+                    .orElseThrow(() -> new IOException("it has no suitable address"));
+            socket.bind(new InetSocketAddress(local, 0));
+        } catch (IOException e) {
+            throw new SettingException("%s %s cannot be used: %s"
+                    .formatted(address.isPresent() ? "BindAddress" : "BindInterface", name.get(), e.getMessage()));
+        }
+    }
+
+    private static Stream<InetAddress> of(String interfaceName) throws SocketException {
+        return Stream.ofNullable(NetworkInterface.getByName(interfaceName)).flatMap(NetworkInterface::inetAddresses);
+    }
+}

@@ -1,0 +1,124 @@
+package dev.quorate.adapter.remote.ssh;
+
+import dev.quorate.base.concurrent.Daemons;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A program on this machine that helps to connect: {@code ssh -G}, {@code ssh-keygen} or a command of the configuration. */
+final class HelperProgram {
+
+    /** A command of the configuration may wait for a login in a browser. */
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** How long to wait for the output of a program that has ended: a child of it may keep the pipe open. */
+    private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
+
+    private static final int MOST_OUTPUT = 16 << 20;
+    private static final int MOST_ERRORS = 8 << 10;
+    private static final int LONGEST_REASON = 300;
+
+    private final Process process;
+    private final Capture errors;
+
+    private HelperProgram(Process process) {
+        this.process = process;
+        errors = new Capture(process.getErrorStream(), MOST_ERRORS);
+    }
+
+    /** @param errors the end of its standard error, in one line */
+    record Ended(int status, String output, String errors) {
+
+        String reason() {
+            return errors.isEmpty() ? "status " + status : errors;
+        }
+    }
+
+    static Optional<Path> find(String name, Map<String, String> environment) {
+        return Stream.of(environment.getOrDefault("PATH", "/usr/bin:/bin").split(":"))
+                .filter(folder -> folder.startsWith("/"))
+                .map(folder -> Path.of(folder, name))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst();
+    }
+
+    static HelperProgram start(List<String> command, Map<String, String> environment) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().keySet().retainAll(environment.keySet());
+        environment.forEach((name, value) -> {
+            if (!value.equals(builder.environment().get(name))) { // what is inherited keeps its bytes in any locale
+                builder.environment().put(name, value);
+            }
+        });
+        return new HelperProgram(builder.start());
+    }
+
+    /** @throws IOException if the program cannot be started or does not end in time */
+    static Ended run(List<String> command, Map<String, String> environment) throws IOException, InterruptedException {
+        HelperProgram program = start(command, environment);
+        try {
+            program.process.getOutputStream().close();
+            Capture output = new Capture(program.process.getInputStream(), MOST_OUTPUT);
+            if (!program.process.waitFor(PATIENCE)) {
+                throw new IOException("it did not finish within %d s".formatted(PATIENCE.toSeconds()));
+            }
+            return new Ended(program.process.exitValue(), output.text(), program.errors());
+        } finally {
+            program.stop();
+        }
+    }
+
+    Process process() {
+        return process;
+    }
+
+    /** The end of what the program wrote to its standard error, in one line. For a program that has ended. */
+    String errors() throws InterruptedException {
+        String line = errors.text().strip().replaceAll("\\s*\\R\\s*", "; ").replaceAll("\\p{Cntrl}", " ");
+        return line.length() <= LONGEST_REASON ? line : "..." + line.substring(line.length() - LONGEST_REASON);
+    }
+
+    /** Ends the program and its children. Its output stays readable. */
+    void stop() {
+        if (process.isAlive()) {
+            List<ProcessHandle> children = process.descendants().toList();
+            process.toHandle().destroy();
+            children.forEach(ProcessHandle::destroy);
+        }
+    }
+
+    /** Reads a stream to its end, and keeps the beginning. */
+    private static final class Capture {
+
+        private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+        private final Thread reader;
+
+        Capture(InputStream stream, int most) {
+            reader = Daemons.start("ssh helper output", () -> read(stream, most));
+        }
+
+        private void read(InputStream stream, int most) {
+            byte[] block = new byte[4096];
+            try (stream) {
+                for (int count = stream.read(block); count >= 0; count = stream.read(block)) {
+                    kept.write(block, 0, Math.min(count, most - kept.size()));
+                }
+            } catch (IOException _) {
+                return;
+            }
+        }
+
+        String text() throws InterruptedException {
+            reader.join(LAST_OUTPUT);
+            return kept.toString(StandardCharsets.UTF_8);
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package dev.quorate.adapter.remote.ssh;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import net.schmizz.sshj.SSHClient;
+import net.schmizz.sshj.userauth.method.AuthMethod;
+import net.schmizz.sshj.userauth.method.AuthPublickey;
+
+/** The keys and certificates to offer to one server: those of the agent, and those of files. */
+final class LoginKeys {
+
+    private final SSHClient client;
+    private final SshHop stop;
+    private final List<String> tried;
+    private final List<KeyFile> files = new ArrayList<>();
+    private final Map<Path, byte[]> certificates = new LinkedHashMap<>();
+    private final List<Held> held = new ArrayList<>();
+
+    /** A key in the agent. */
+    private record Held(Agent agent, Agent.Identity identity) {
+
+        boolean isOf(KeyFile file) {
+            return file.blob()
+                    .filter(blob -> KeyBlobs.sameKey(blob, identity.blob()))
+                    .isPresent();
+        }
+    }
+
+    private LoginKeys(SSHClient client, SshHop stop, List<String> tried) {
+        this.client = client;
+        this.stop = stop;
+        this.tried = tried;
+    }
+
+    /**
+     * @param tried gets a description of each key that is handed out, or that cannot be used
+     * @throws OperatorException if a file that the operator named is missing; those of the configuration may be
+     */
+    static LoginKeys of(SSHClient client, SshHop stop, List<String> tried) {
+        var keys = new LoginKeys(client, stop, tried);
+        if (LoginMethod.PUBLIC_KEY.turnedOffBy(stop.options()).isEmpty()) {
+            keys.openFiles();
+            keys.readCertificates();
+            agent(stop).ifPresent(keys::list);
+        }
+        return keys;
+    }
+
+    private void openFiles() {
+        for (Path path : stop.identities()) {
+            if (stop.settings().identities().contains(path) && !Files.isReadable(path)) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "the private key %s of host %s cannot be read".formatted(path, stop.name()),
+                        "name another with --identity, or in IdentityFile of ~/.ssh/config");
+            }
+            files.add(KeyFile.open(client, path, new char[0]));
+        }
+    }
+
+    private void readCertificates() {
+        List<Path> configured = stop.files("certificatefile");
+        Stream<Path> nextToKeys = files.stream()
+                .map(file -> Path.of(file.path().toString().replaceFirst("(-cert)?\\.pub$", "") + "-cert.pub"));
+        Stream.concat(configured.stream(), nextToKeys)
+                .forEach(path -> KeyFile.publicKey(path)
+                        .filter(blob -> KeyBlobs.isCertificate(KeyBlobs.type(blob)))
+                        .ifPresent(blob -> certificates.put(path, blob)));
+        configured.stream()
+                .filter(path -> !certificates.containsKey(path))
+                .forEach(path -> tried.add(path + ", which is missing or not a certificate"));
+    }
+
+    private static Optional<Agent> agent(SshHop stop) {
+        String word = stop.options().value("identityagent").orElse("SSH_AUTH_SOCK");
+        if (word.equals("none")) {
+            return Optional.empty();
+        }
+        boolean variable = word.equals("SSH_AUTH_SOCK") || word.matches("\\$\\w+");
+        String socket = variable
+                ? stop.tokens().environment().getOrDefault(word.replace("$", ""), "")
+                : stop.tokens().path(word).toString();
+        return socket.isEmpty() ? Optional.empty() : Optional.of(new Agent(Path.of(socket)));
+    }
+
+    /** An agent that cannot be reached counts as empty. */
+    private void list(Agent agent) {
+        try {
+            agent.identities().forEach(identity -> held.add(new Held(agent, identity)));
+        } catch (IOException e) {
+            stop.options()
+                    .value("identityagent")
+                    .ifPresent(word -> tried.add("IdentityAgent %s, which does not answer".formatted(word)));
+        }
+    }
+
+    /** What needs no passphrase. Keys that are named come before the agent's others: servers allow only a few attempts. */
+    List<AuthMethod> ready() {
+        List<AuthMethod> methods = new ArrayList<>();
+        Stream<Held> named = files.stream().flatMap(file -> held.stream().filter(key -> key.isOf(file)));
+        List<Held> first = Stream.concat(named, held.stream().filter(this::hasCertificate))
+                .distinct()
+                .toList();
+        first.forEach(key -> methods.addAll(of(key)));
+        files.stream().filter(this::isNamedByOperator).forEach(file -> methods.addAll(unlessHeld(file)));
+        if (!stop.identitiesOnly()) {
+            held.stream().filter(key -> !first.contains(key)).forEach(key -> methods.addAll(of(key)));
+        }
+        files.stream().filter(file -> !isNamedByOperator(file)).forEach(file -> methods.addAll(unlessHeld(file)));
+        // An agent may list a key and refuse to sign with it.
+        files.stream()
+                .filter(file -> file.state() == KeyFile.State.READY && isHeld(file))
+                .forEach(file -> methods.addAll(of(file)));
+        return methods;
+    }
+
+    /** The files that need a passphrase. */
+    List<KeyFile> locked() {
+        return files.stream()
+                .filter(file -> file.state() == KeyFile.State.LOCKED)
+                .toList();
+    }
+
+    private boolean isNamedByOperator(KeyFile file) {
+        return stop.settings().identities().contains(file.path());
+    }
+
+    private boolean isHeld(KeyFile file) {
+        return held.stream().anyMatch(key -> key.isOf(file));
+    }
+
+    private boolean hasCertificate(Held key) {
+        return certificates.values().stream()
+                .anyMatch(blob -> KeyBlobs.sameKey(blob, key.identity().blob()));
+    }
+
+    private List<AuthMethod> unlessHeld(KeyFile file) {
+        if (isHeld(file) || file.state() == KeyFile.State.LOCKED) {
+            return List.of();
+        }
+        if (file.state() == KeyFile.State.BROKEN) {
+            tried.add(file.path() + ", " + file.trouble());
+            return List.of();
+        }
+        return of(file);
+    }
+
+    /** @param file one that is ready */
+    List<AuthMethod> of(KeyFile file) {
+        byte[] blob = file.blob().orElseThrow();
+        List<AuthMethod> methods = certified(blob, data -> file.sign(client, data));
+        if (isAllowed(blob, file.path().toString())) {
+            methods.add(new AuthPublickey(file.provider().orElseThrow()));
+        }
+        return methods;
+    }
+
+    private List<AuthMethod> of(Held key) {
+        byte[] blob = key.identity().blob();
+        KeyAuthentication.Signer signer = data -> key.agent().sign(key.identity(), data);
+        List<AuthMethod> methods =
+                KeyBlobs.isCertificate(key.identity().type()) ? new ArrayList<>() : certified(blob, signer);
+        if (isAllowed(blob, key.identity().comment() + " of the agent")) {
+            methods.add(new KeyAuthentication(blob, signer));
+        }
+        return methods;
+    }
+
+    private List<AuthMethod> certified(byte[] key, KeyAuthentication.Signer signer) {
+        List<AuthMethod> methods = new ArrayList<>();
+        certificates.forEach((path, blob) -> {
+            if (KeyBlobs.sameKey(blob, key) && isAllowed(blob, path.toString())) {
+                methods.add(new KeyAuthentication(blob, signer));
+            }
+        });
+        return methods;
+    }
+
+    /** Records the key as tried, or as forbidden. */
+    private boolean isAllowed(byte[] blob, String description) {
+        boolean allowed = stop.options().allowsKey("pubkeyacceptedalgorithms", KeyBlobs.type(blob));
+        tried.add(allowed ? description : description + ", which PubkeyAcceptedAlgorithms does not allow");
+        return allowed;
+    }
+}

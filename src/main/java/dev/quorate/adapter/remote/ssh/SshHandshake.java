@@ -1,0 +1,72 @@
+package dev.quorate.adapter.remote.ssh;
+
+import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
+import java.util.Optional;
+import net.schmizz.sshj.SSHClient;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the transport to one server, by the way that its route says, up to the agreed keys. */
+final class SshHandshake {
+
+    private final Clients clients;
+    private final SshHop stop;
+    private final SshLimits limits;
+    private @Nullable ProxyCommandSocket proxy;
+
+    SshHandshake(Clients clients, SshHop stop, SshLimits usual) {
+        this.clients = clients;
+        this.stop = stop;
+        limits = new SshLimits(stop.patience(usual.connect()), usual.keepAlive());
+    }
+
+    /**
+     * @return empty if {@code check} refused the host key
+     * @throws OperatorException if the server cannot be reached
+     */
+    Optional<SSHClient> open(HostKeyCheck check, Connection before) throws InterruptedException {
+        SSHClient client = clients.client(check, limits.connect());
+        try (HandshakeLimit watch = HandshakeLimit.over(client, limits.handshake())) {
+            try {
+                join(client, before);
+                return Optional.of(client);
+            } catch (OperatorException e) {
+                throw e;
+            } catch (IOException | RuntimeException e) { // sshj throws an IllegalStateException if the server has gone
+                throw watch.explain(e);
+            }
+        } catch (IOException e) {
+            close(client);
+            Interruptions.rethrow(e);
+            if (check.refused()) {
+                return Optional.empty();
+            }
+            throw proxy == null
+                    ? ConnectFailure.of(stop, e, limits.connect())
+                    : ConnectFailure.ofProxy(stop, e, proxy.errors());
+        }
+    }
+
+    private void join(SSHClient client, Connection before) throws IOException {
+        SSHClient previous = before.last();
+        if (previous != null) {
+            client.connectVia(previous.newDirectConnection(stop.address(), stop.port()));
+            return;
+        }
+        Optional<String> command = stop.options().enabled("proxycommand");
+        if (command.isPresent()) {
+            proxy = ProxyCommandSocket.start(stop, command.get());
+            Clients.connect(client, stop, proxy);
+        } else {
+            Clients.connect(client, stop, DirectSocket.connect(stop, limits.connect()));
+        }
+    }
+
+    static void close(SSHClient client) {
+        try {
+            client.close();
+        } catch (IOException _) {
+            return;
+        }
+    }
+}
