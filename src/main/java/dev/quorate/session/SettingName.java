@@ -76,7 +76,7 @@ public enum SettingName {
     DIAL_TIMEOUT(
             "dial-timeout",
             Part.TIMING,
-            ValueType.of("duration", Timing::parse),
+            ValueType.of("duration", Timing::parseOrZero),
             "2s",
             "timeout for connecting to an endpoint"),
     COMMAND_TIMEOUT(

@@ -39,7 +39,7 @@ final class SettingsReader {
     }
 
     private EtcdSettings etcd() {
-        Timeouts timeouts = new Timeouts(duration(SettingName.DIAL_TIMEOUT), duration(SettingName.COMMAND_TIMEOUT));
+        Timeouts timeouts = timeouts();
         KeepAlive keepAlive =
                 new KeepAlive(duration(SettingName.KEEPALIVE_TIME), duration(SettingName.KEEPALIVE_TIMEOUT));
         Limits limits = new Limits(bytes(SettingName.MAX_REQUEST_BYTES), bytes(SettingName.MAX_RECV_BYTES));
@@ -171,6 +171,13 @@ final class SettingsReader {
 
     private Optional<Path> path(SettingName name) {
         return values.apply(name).map(SettingValue::word).map(Path::of);
+    }
+
+    /** Without a dial timeout, the command timeout limits the wait for a connection, as in etcdctl. */
+    private Timeouts timeouts() {
+        Duration dial = duration(SettingName.DIAL_TIMEOUT);
+        Duration command = duration(SettingName.COMMAND_TIMEOUT);
+        return new Timeouts(dial.isZero() ? command : dial, command);
     }
 
     private Duration duration(SettingName name) {

@@ -12,6 +12,11 @@ final class Timing {
 
     private Timing() {}
 
+    /** Also accepts zero, which etcdctl takes for no limit of its own. */
+    static Duration parseOrZero(String word) throws BadValueException {
+        return ValueTypes.DURATION.parser().parse(word).isZero() ? Duration.ZERO : parse(word);
+    }
+
     static Duration parse(String word) throws BadValueException {
         Duration time = ValueTypes.DURATION.parser().parse(word);
         if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
