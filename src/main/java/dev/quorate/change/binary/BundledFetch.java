@@ -33,13 +33,18 @@ final class BundledFetch {
     /** All ways, including a build with Go, which takes minutes. */
     static final String ANY = "package release modules";
 
+    /** Where the script downloads releases from, unless {@code QUORATE_ETCD_RELEASES} is set. */
+    static final String RELEASES = "https://github.com/etcd-io/etcd/releases/download";
+
+    static final String BETWEEN_REASONS = "; ";
+
     private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final List<String> SCRIPTS = List.of("lib/packages.sh", "fetch-etcd");
 
     private BundledFetch() {}
 
     /**
-     * Fetches {@code version} into {@code cache}. Returns the error message if that failed.
+     * Fetches {@code version} into {@code cache}. Returns the reasons if that failed.
      *
      * @param architecture the architecture of the hosts; empty for that of this machine
      * @param ways the ways to try, in this order: {@link #QUICK} or {@link #ANY}
@@ -60,7 +65,8 @@ final class BundledFetch {
         CommandResult result = host.run(command);
         return result.succeeded()
                 ? Optional.empty()
-                : Optional.of(result.errorText().strip().replace("\n", ", "));
+                : Optional.of(
+                        result.errorText().strip().replace("fetch-etcd: ", "").replace("\n", BETWEEN_REASONS));
     }
 
     private static byte[] script() {

@@ -8,9 +8,11 @@ import dev.quorate.base.failure.OperatorException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds etcd on the local machine, and fetches it if there is none. */
@@ -23,6 +25,7 @@ public final class EtcdBinaries {
     private final Path cache;
     private final Path versions;
     private final List<Path> searchPath;
+    private final String releases;
 
     /**
      * @param host the local machine
@@ -33,6 +36,7 @@ public final class EtcdBinaries {
         this.cache = cacheOf(environment);
         this.versions = cache.resolve("etcd");
         this.searchPath = searchPathOf(environment);
+        this.releases = environment.getOrDefault("QUORATE_ETCD_RELEASES", BundledFetch.RELEASES);
     }
 
     private static Path cacheOf(Map<String, String> environment) {
@@ -132,20 +136,31 @@ public final class EtcdBinaries {
         if (complaint.isPresent()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
-                    complaint.get(),
+                    "etcd " + version + " could not be downloaded: " + complaint.get(),
                     "put etcd, etcdctl and etcdutl into " + place(version, architecture)
                             + ", or name them in the cluster file");
         }
     }
 
+    /** Says what would be downloaded, from where and to where; empty if this machine has the etcd that is wanted. */
+    public Optional<String> download(Optional<EtcdVersion> wanted) throws InterruptedException {
+        if (find(wanted).isPresent()) {
+            return Optional.empty();
+        }
+        String others = wanted.isPresent()
+                ? "Debian's package is used instead if it has this version; Go, if installed, builds it as a last resort."
+                : "If that fails, older releases are tried, there and as packages from Debian's archive.";
+        return Optional.of("etcd " + wanted.orElse(BundledFetch.VERSIONS.getFirst()) + " will be downloaded from "
+                + releases + " into " + versions + ". " + others);
+    }
+
     /**
      * Fetches an etcd for this machine into the cache.
      *
-     * @throws OperatorException listing everything that was tried
+     * @throws OperatorException giving each reason once
      */
     public InstalledEtcd obtain(Optional<EtcdVersion> wanted) throws InterruptedException {
-        List<String> tried = new ArrayList<>();
-        tried.add("PATH and " + versions + " have none");
+        Set<String> reasons = new LinkedHashSet<>();
         String ways = wanted.isPresent() ? BundledFetch.ANY : BundledFetch.QUICK;
         for (EtcdVersion version : wanted.map(List::of).orElse(BundledFetch.VERSIONS)) {
             Optional<String> complaint = BundledFetch.fetch(host, version, cache, "", ways);
@@ -153,10 +168,11 @@ public final class EtcdBinaries {
             if (program.isPresent()) {
                 return program.get();
             }
-            complaint.ifPresent(tried::add);
+            complaint.ifPresent(text -> reasons.addAll(List.of(text.split(BundledFetch.BETWEEN_REASONS))));
         }
         String what = "there is no etcd" + wanted.map(version -> " " + version).orElse("") + " on this machine: "
-                + String.join("; ", tried);
+                + "PATH and " + versions + " have none; the download failed: "
+                + String.join(BundledFetch.BETWEEN_REASONS, reasons);
         throw OperatorException.of(
                 ExitCode.ERROR, what, "put etcd on PATH, or into " + versions + "/VERSION/etcd, and try again");
     }

@@ -100,6 +100,11 @@ public final class Sandbox {
         return present.get().isNew() && !hasBegun(spec) ? known(design.withFreePorts(spec)) : present.get();
     }
 
+    /** Says what a new sandbox must download, if anything. */
+    Optional<String> download(SandboxRequest request) throws InterruptedException {
+        return find().isPresent() ? Optional.empty() : design.binaries().download(request.version());
+    }
+
     /** Whether any member has ever run. After that its address is part of its identity, and the ports must not change. */
     private boolean hasBegun(ClusterSpec spec) throws InterruptedException {
         return status(spec).stream().anyMatch(member -> member.service().alive() || member.dataSize() > 0);

@@ -105,6 +105,7 @@ public final class SandboxCommands implements CommandGroup {
     private void up(Invocation line) throws Exception {
         SandboxRequest request = new SandboxRequest(line.get(MEMBERS), line.get(ETCD_VERSION));
         Checks.of(new MemberCountCheck()).pass(request, line::note);
+        sandbox.get().download(request).ifPresent(line::note);
         run(line, sandbox.get().wanted(request, !line.dryRun()), new SandboxUp(this::arrive));
     }
 
