@@ -4,7 +4,7 @@
 
   <groupId>dev.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <name>Quorate</name>
   <description>The console an operator opens to build, run and rescue etcd clusters.</description>
 
@@ -506,6 +506,7 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.quorate.QuorateApplication</mainClass>
                   <manifestEntries>
+                    <Implementation-Version>${project.version}</Implementation-Version>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
@@ -540,6 +541,41 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- What scripts/package ships about the libraries: the list of them, and the licences that their jars contain. -->
+      <id>libraries</id>
+      <build>
+        <defaultGoal>cyclonedx:makeBom dependency:unpack-dependencies</defaultGoal>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <configuration>
+              <projectType>application</projectType>
+              <includeProvidedScope>false</includeProvidedScope>
+              <outputFormat>json</outputFormat>
+              <outputName>sbom.cdx</outputName>
+              <outputDirectory>${project.build.directory}/libraries</outputDirectory>
+              <skipAttach>true</skipAttach>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <version>3.8.1</version>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includes>**/*LICENSE*,**/*NOTICE*,META-INF/license.txt,META-INF/notice.txt</includes>
+              <excludes>**/*.class</excludes>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <outputDirectory>${project.build.directory}/libraries/licenses</outputDirectory>
+              <markersDirectory>${project.build.directory}/libraries/markers</markersDirectory>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Left out by -Dfast, for the inner loop. -->
       <id>checks</id>
