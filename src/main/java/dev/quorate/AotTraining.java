@@ -48,6 +48,6 @@ final class AotTraining {
         Map<String, String> environment = System.getenv();
         ProgramStart launch = new ProgramStart(
                 arguments, environment, StandardStreams.open(environment), StandardStreams.inputIsTerminal());
-        GracefulShutdown.guarding(() -> QuorateApplication.run(launch));
+        GracefulShutdown.guarding(_ -> QuorateApplication.run(launch));
     }
 }

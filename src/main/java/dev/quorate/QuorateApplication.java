@@ -11,6 +11,7 @@ import dev.quorate.console.line.ScriptVariables;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.line.StartOptions;
 import dev.quorate.console.run.DebugLog;
+import dev.quorate.console.run.EtcdctlRun;
 import dev.quorate.console.run.FailureReporter;
 import dev.quorate.console.run.SecretReferences;
 import dev.quorate.console.run.StandardStreams;
@@ -21,35 +22,47 @@ import dev.quorate.console.script.ScriptRunner;
 import dev.quorate.console.terminal.Memory;
 import dev.quorate.console.terminal.ProcessScreen;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.EtcdctlMode;
+import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The program: runs the console, one line or a script, and exits with its status. */
 public final class QuorateApplication {
 
+    /** The launcher sets this when it is called etcdctl. Programs that a line starts would inherit a variable. */
+    private static final String CALLED_ETCDCTL = "quorate.called-etcdctl";
+
     private final ProgramStart launch;
+    private final GracefulShutdown shutdown;
     private final SharedServices shared;
     private final ConsoleWiring console;
 
-    private QuorateApplication(ProgramStart launch, QuorateWiring program) {
+    private QuorateApplication(ProgramStart launch, QuorateWiring program, GracefulShutdown shutdown) {
         this.launch = launch;
+        this.shutdown = shutdown;
         this.shared = program.shared();
         this.console = program.console();
     }
 
     public static void main(String[] arguments) {
         Memory.limitGrowth();
-        System.exit(GracefulShutdown.guarding(() -> run(arguments)));
+        System.exit(GracefulShutdown.guarding(shutdown -> run(arguments, shutdown)));
     }
 
-    private static int run(String[] arguments) {
+    private static int run(String[] arguments, GracefulShutdown shutdown) {
         ProcessWords words = ProcessWords.ofThisProcess();
-        Map<String, String> environment = words.environment(System.getenv());
+        Map<String, String> environment = new HashMap<>(words.environment(System.getenv()));
+        if (Boolean.getBoolean(CALLED_ETCDCTL)) {
+            environment.put(EtcdctlMode.VARIABLE, "1");
+        }
         Streams streams = StandardStreams.open(environment);
         List<String> given;
         try {
@@ -58,15 +71,19 @@ public final class QuorateApplication {
             new FailureReporter().report(e, streams.error(), false);
             return e.exitStatus();
         }
-        return run(new ProgramStart(given, environment, streams, StandardStreams.inputIsTerminal()));
+        return run(new ProgramStart(given, environment, streams, StandardStreams.inputIsTerminal()), shutdown);
     }
 
     /** Runs the program to its end and returns its exit status. */
     public static int run(ProgramStart launch) {
+        return run(launch, new GracefulShutdown());
+    }
+
+    private static int run(ProgramStart launch, GracefulShutdown shutdown) {
         LibraryLog.discard();
         UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
         try (QuorateWiring program = QuorateWiring.of(launch)) {
-            QuorateApplication application = new QuorateApplication(launch, program);
+            QuorateApplication application = new QuorateApplication(launch, program, shutdown);
             Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> application.note(thread, thrown));
             return application.start();
         } finally {
@@ -128,7 +145,27 @@ public final class QuorateApplication {
         if (start.isPresent()) {
             return withoutCommand(start.get());
         }
-        return console.executor().execute(line, streams()).status();
+        return execute(line);
+    }
+
+    private int execute(SourceText line) {
+        Optional<ParsedLine> ofEtcdctl = asEtcdctl() ? console.executor().parsed(line) : Optional.empty();
+        return ofEtcdctl
+                .map(this::executeAsEtcdctl)
+                .orElseGet(() -> console.executor().execute(line, streams()).status());
+    }
+
+    private boolean asEtcdctl() {
+        return EtcdctlMode.isOn(launch.environment());
+    }
+
+    private int executeAsEtcdctl(ParsedLine line) {
+        if (EtcdctlRun.handlesSignals(line)) {
+            shutdown.leaveToProgram();
+        }
+        Supplier<Session> session =
+                () -> shared.resolver().overlay(shared.sessions().standing(), line.settings());
+        return new EtcdctlRun(console.executor(), console.reporter(), debug()).run(line, session, streams());
     }
 
     private Optional<ParsedLine> bindStart(SourceText line) {
@@ -147,6 +184,9 @@ public final class QuorateApplication {
             launch.streams().out().write(("quorate " + VersionCommands.own() + "\n").getBytes(StandardCharsets.UTF_8));
             launch.streams().out().flush();
             return ExitCode.OK.status();
+        }
+        if (asEtcdctl() && start.get(StartOptions.LINES).isEmpty()) {
+            return execute(SourceText.ofArguments(List.of("help")));
         }
         Sessions sessions = shared.sessions();
         if (start.get(StartOptions.LINES).isPresent() || !launch.inputIsTerminal()) {

@@ -2,6 +2,7 @@ package dev.quorate.console.run;
 
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.EtcdctlMode;
 import dev.quorate.kernel.output.Folding;
 import dev.quorate.kernel.output.Palette;
 import dev.quorate.kernel.output.RawText;
@@ -36,7 +37,9 @@ public final class StandardStreams {
     /** @param environment provides {@code COLUMNS}, {@code TERM} and {@code NO_COLOR} */
     public static Streams open(Map<String, String> environment) {
         InputStream in = new BufferedInputStream(new Input());
-        Surface surface = isTerminal(1) ? Surface.terminal(() -> columns(environment)) : Surface.PIPE;
+        boolean asEtcdctl = EtcdctlMode.isOn(environment);
+        Surface ofTerminal = asEtcdctl ? Surface.PIPE : Surface.terminal(() -> columns(environment));
+        Surface surface = isTerminal(1) ? ofTerminal : Surface.PIPE;
         OutputStream out =
                 new BufferedOutputStream(new PipeAware(new FileOutputStream(FileDescriptor.out)), BUFFER_BYTES);
         if (surface.terminal()) {
@@ -46,9 +49,9 @@ public final class StandardStreams {
         return new Streams(
                 in,
                 out,
-                new ErrorTalk(Surface.terminal(() -> columns(environment))),
+                new ErrorTalk(ofTerminal),
                 surface,
-                new StreamQuestions(in, isTerminal(0)));
+                asEtcdctl ? new EtcdctlQuestions(in, out, isTerminal(0)) : new StreamQuestions(in, isTerminal(0)));
     }
 
     /** Whether standard input is a terminal. */

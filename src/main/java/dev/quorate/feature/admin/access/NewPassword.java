@@ -50,12 +50,20 @@ final class NewPassword {
         if (line.interactive()) {
             return line.readSecret(prompt);
         }
+        write(line, prompt);
         try {
-            line.output().write(Bytes.of(prompt + "\n").unsafeArray());
+            return line.readSecret("");
+        } finally {
+            write(line, "\n");
+        }
+    }
+
+    private static void write(Invocation line, String text) {
+        try {
+            line.output().write(Bytes.of(text).unsafeArray());
         } catch (IOException e) {
             Failure failure = Failure.of(ExitCode.IO, "cannot write standard output: " + e.getMessage());
             throw new OperatorException(failure, e);
         }
-        return line.readSecret("");
     }
 }

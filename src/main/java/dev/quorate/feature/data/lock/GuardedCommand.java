@@ -12,8 +12,11 @@ final class GuardedCommand {
 
     private final List<String> words;
     private final Invocation line;
+    private final boolean asEtcdctl;
 
-    GuardedCommand(List<String> words, Invocation line) {
+    /** @param asEtcdctl whether the command outlasts a signal and its failure is worded as by etcdctl */
+    GuardedCommand(List<String> words, Invocation line, boolean asEtcdctl) {
+        this.asEtcdctl = asEtcdctl;
         this.words = words;
         this.line = line;
     }
@@ -30,14 +33,26 @@ final class GuardedCommand {
         Map<String, String> variables =
                 Map.of("ETCD_LOCK_KEY", place.key().word(), "ETCD_LOCK_REV", Long.toString(revision));
         try (Subprocess process = Subprocess.start(words, variables, line.output())) {
-            int status = process.await();
+            int status = await(process);
             place.close();
             if (status != 0) {
+                String why = "exit status " + status;
                 throw OperatorException.passingOn(
-                        status,
-                        Subprocess.failure(words, "exit status " + status).what());
+                        status, asEtcdctl ? why : Subprocess.failure(words, why).what());
             }
             session.requireAlive();
+        }
+    }
+
+    private int await(Subprocess process) throws InterruptedException {
+        while (true) {
+            try {
+                return process.await();
+            } catch (InterruptedException e) {
+                if (!asEtcdctl) {
+                    throw e;
+                }
+            }
         }
     }
 }

@@ -38,8 +38,10 @@ public final class LockCommands implements CommandGroup {
             Flag.bool("listen", "only shows who leads").shortName('l');
 
     private final Connections connections;
+    private final boolean asEtcdctl;
 
-    public LockCommands(Connections connections) {
+    public LockCommands(Connections connections, boolean asEtcdctl) {
+        this.asEtcdctl = asEtcdctl;
         this.connections = connections;
     }
 
@@ -90,7 +92,7 @@ public final class LockCommands implements CommandGroup {
                 session.holdUntilInterrupted();
                 return;
             }
-            new GuardedCommand(command, line).run(place, held, session);
+            new GuardedCommand(command, line, asEtcdctl).run(place, held, session);
         }
     }
 
