@@ -29,6 +29,7 @@ public record RestoreTool(Path path, EtcdVersion version) {
     private static final Pattern VERSION = Pattern.compile("(?m)^etcd(?:utl|ctl) version: (\\S+)");
     private static final EtcdVersion FIRST_ETCDUTL = new EtcdVersion(3, 5, 0);
     private static final EtcdVersion FIRST_BUMP = new EtcdVersion(3, 5, 10);
+    private static final EtcdVersion FIRST_BUMP_OF_ETCDCTL = new EtcdVersion(3, 4, 27);
 
     /** The tool in {@code directory}, if there is one. */
     public static Optional<RestoreTool> in(Path directory, Host host) throws InterruptedException {
@@ -78,7 +79,12 @@ public record RestoreTool(Path path, EtcdVersion version) {
 
     /** Whether it can raise the revision. */
     public boolean bumps() {
-        return version.atLeast(FIRST_BUMP);
+        return bumps(version);
+    }
+
+    /** Whether the tool of that release can raise the revision. */
+    public static boolean bumps(EtcdVersion version) {
+        return version.atLeast(version.atLeast(FIRST_ETCDUTL) ? FIRST_BUMP : FIRST_BUMP_OF_ETCDCTL);
     }
 
     /**

@@ -46,7 +46,17 @@ public record VerifiedSnapshot(
      */
     public static VerifiedSnapshot of(Path file) {
         SnapshotFile snapshot = SnapshotFile.existing(file.toString());
-        String sha256 = snapshot.checkedDigest();
+        return of(snapshot, snapshot.checkedDigest());
+    }
+
+    /** Like {@link #of(Path)}, but also takes a copy of a member's database. That has no SHA-256, so only its pages are checked. */
+    public static VerifiedSnapshot ofSnapshotOrDatabase(Path file) {
+        SnapshotFile snapshot = SnapshotFile.existing(file.toString());
+        return of(snapshot, snapshot.isDatabaseCopy() ? snapshot.sha256() : snapshot.checkedDigest());
+    }
+
+    private static VerifiedSnapshot of(SnapshotFile snapshot, String sha256) {
+        Path file = snapshot.path();
         SnapshotContents contents = SnapshotContents.of(snapshot);
         Instant saved = SnapshotFaults.reading(file, () -> KeptSnapshot.of(file).saved());
         return new VerifiedSnapshot(

@@ -6,6 +6,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.bolt.DamagedException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.AccessDeniedException;
@@ -48,13 +49,68 @@ public final class DataDirectories {
      * @throws OperatorException if a file cannot be read; one that is damaged is no error
      */
     public Optional<DataDirectory> read(Path dataDirectory, Path logDirectory) throws InterruptedException {
-        Optional<DataDirectory> found = readOnce(dataDirectory, logDirectory);
+        return settled(dataDirectory, () -> {
+            Optional<MemberLog> log = LogReader.readEnd(files, logDirectory);
+            return log.isPresent() ? Optional.of(withDatabase(dataDirectory, log.get())) : Optional.empty();
+        });
+    }
+
+    /**
+     * Checks all that etcd reads at its start, and finds what can be saved if it would not start. This reads every file of the
+     * log, so it is for members that do not run.
+     *
+     * @param largest all pages of the database are checked if it has at most this many bytes, or if anything else is damaged
+     * @return empty if there is neither a log nor a database with data
+     */
+    public Optional<DataDirectory> examine(Path dataDirectory, Path logDirectory, long largest)
+            throws InterruptedException {
+        return settled(dataDirectory, () -> new StartCheck(files, snap(dataDirectory), logDirectory).run(largest));
+    }
+
+    /** The revision in the database alone; 0 if that is missing or damaged. */
+    public long revision(Path dataDirectory) throws InterruptedException {
+        return reading(dataDirectory, () -> {
+            try (SeekableByteChannel channel = files.open(snap(dataDirectory).resolve("db"))) {
+                return DatabaseReader.read(channel).revision();
+            } catch (DamagedException | NoSuchFileException _) {
+                return 0L;
+            }
+        });
+    }
+
+    /**
+     * Writes the entries of {@code part} to {@code out}, as records that belong at the end of the log {@code onto}.
+     *
+     * @return the index that the last of them has there
+     */
+    public long transfer(Path logDirectory, UsablePart part, MemberLog onto, OutputStream out)
+            throws InterruptedException {
+        return reading(logDirectory, () -> {
+            var transfer = new LogTransfer(part, onto, out);
+            LogReader.readAll(files, logDirectory, transfer);
+            return transfer.end();
+        });
+    }
+
+    private static Path snap(Path dataDirectory) {
+        return dataDirectory.resolve("member").resolve("snap");
+    }
+
+    @FunctionalInterface
+    private interface Attempt<T> {
+
+        T run() throws IOException, InterruptedException;
+    }
+
+    private static Optional<DataDirectory> settled(Path dataDirectory, Attempt<Optional<DataDirectory>> once)
+            throws InterruptedException {
+        Optional<DataDirectory> found = reading(dataDirectory, once);
         for (int readings = 1; found.isPresent() && !found.get().startable(); readings++) {
             DataDirectory before = found.get();
             if (readings == MOST_READINGS) {
                 return Optional.of(new DataDirectory(before.log(), before.database(), Optional.empty()));
             }
-            found = readOnce(dataDirectory, logDirectory);
+            found = reading(dataDirectory, once);
             if (found.filter(again ->
                             again.log().equals(before.log()) && again.damage().equals(before.damage()))
                     .isPresent()) {
@@ -64,10 +120,9 @@ public final class DataDirectories {
         return found;
     }
 
-    private Optional<DataDirectory> readOnce(Path dataDirectory, Path logDirectory) throws InterruptedException {
+    private static <T> T reading(Path dataDirectory, Attempt<T> attempt) throws InterruptedException {
         try {
-            Optional<MemberLog> log = LogReader.read(files, logDirectory);
-            return log.isPresent() ? Optional.of(withDatabase(dataDirectory, log.get())) : Optional.empty();
+            return attempt.run();
         } catch (ClosedByInterruptException e) {
             throw interruption(e);
         } catch (IOException e) {
@@ -86,7 +141,7 @@ public final class DataDirectories {
 
     private DataDirectory withDatabase(Path dataDirectory, MemberLog log) throws IOException, InterruptedException {
         Optional<String> damage = log.damage().map(what -> "the write-ahead log file " + what);
-        Path snap = dataDirectory.resolve("member").resolve("snap");
+        Path snap = snap(dataDirectory);
         // Listed first: a running member writes its database before a snapshot.
         RaftSnapshots snapshots = new RaftSnapshots(files.names(snap));
         try (SeekableByteChannel channel = files.open(snap.resolve("db"))) {

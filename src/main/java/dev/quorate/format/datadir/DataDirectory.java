@@ -1,7 +1,10 @@
 package dev.quorate.format.datadir;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The data directory of a member.
@@ -9,8 +12,10 @@ import java.util.Optional;
  * @param database empty if it is missing or cannot be read
  * @param damage what is wrong with the log or the database, naming it: {@code member/snap/db is truncated}; empty if etcd can
  *     start with the directory
+ * @param part what can be saved in spite of the damage; only {@link DataDirectories#examine} looks for it
  */
-public record DataDirectory(MemberLog log, Optional<MemberDatabase> database, Optional<String> damage) {
+public record DataDirectory(
+        MemberLog log, Optional<MemberDatabase> database, Optional<String> damage, Optional<UsablePart> part) {
 
     /**
      * The directory to recover a cluster from first: one that etcd can start with, and of those the one with the highest last
@@ -21,6 +26,51 @@ public record DataDirectory(MemberLog log, Optional<MemberDatabase> database, Op
             .thenComparing(directory -> directory.log().last())
             .thenComparingLong(DataDirectory::consistentIndex)
             .reversed();
+
+    public DataDirectory(MemberLog log, Optional<MemberDatabase> database, Optional<String> damage) {
+        this(log, database, damage, Optional.empty());
+    }
+
+    /**
+     * Those of {@code members} that a cluster can be made from, damaged or not; the one that keeps most comes first. Damaged data
+     * is left out if undamaged data shows that it is of another cluster.
+     */
+    public static <T> List<T> byKeptData(List<T> members, Function<T, DataDirectory> data) {
+        List<DataDirectory> whole =
+                members.stream().map(data).filter(DataDirectory::startable).toList();
+        Predicate<DataDirectory> usable = each -> each.startable()
+                || (each.part.isPresent() && (whole.isEmpty() || whole.stream().anyMatch(each::mayBeWith)));
+        // A database has only committed entries, so a log that ends before it lacks some, whatever its term.
+        long applied = members.stream()
+                .map(data)
+                .filter(usable)
+                .mapToLong(DataDirectory::consistentIndex)
+                .max()
+                .orElse(0);
+        Comparator<DataDirectory> order = Comparator.<DataDirectory, Boolean>comparing(
+                        each -> each.kept().index() >= applied)
+                .thenComparing(DataDirectory::kept)
+                .thenComparing(DataDirectory::startable)
+                .thenComparingLong(DataDirectory::consistentIndex);
+        return members.stream()
+                .filter(member -> usable.test(data.apply(member)))
+                .sorted(Comparator.comparing(data, order.reversed()))
+                .toList();
+    }
+
+    /** Only the log has the ID of the cluster. Without one, the IDs of the members tell. */
+    private boolean mayBeWith(DataDirectory other) {
+        return clusterId() != 0
+                ? clusterId() == other.clusterId()
+                : database.stream()
+                        .flatMap(found -> found.cluster().members().stream())
+                        .anyMatch(member -> member.id() == other.memberId());
+    }
+
+    /** The last entry that a cluster made from it has. */
+    public LogPosition kept() {
+        return part.map(UsablePart::last).orElse(log.last());
+    }
 
     /** Whether etcd can start with it. */
     public boolean startable() {
@@ -77,7 +127,7 @@ public record DataDirectory(MemberLog log, Optional<MemberDatabase> database, Op
      * one where all of them are writes.
      */
     public long highestRevision() {
-        return revision() + Math.max(0, lastIndex() - consistentIndex());
+        return revision() + Math.max(0, kept().index() - consistentIndex());
     }
 
     /** The revision that etcd reaches by applying the rest of the log: {@code 15}, or {@code 10 or later (at most 15)}. */

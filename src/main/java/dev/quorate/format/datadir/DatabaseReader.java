@@ -5,6 +5,7 @@ import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
 import dev.quorate.format.store.StoredClusterReader;
+import dev.quorate.format.store.StoredRevisions;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.util.Optional;
@@ -17,11 +18,31 @@ final class DatabaseReader {
     private DatabaseReader() {}
 
     static MemberDatabase read(SeekableByteChannel file) throws IOException, DamagedException {
+        return read(file, false);
+    }
+
+    /** Like {@link #read(SeekableByteChannel)}, but reads and checks every page. */
+    static MemberDatabase check(SeekableByteChannel file) throws IOException, DamagedException {
+        return read(file, true);
+    }
+
+    private static MemberDatabase read(SeekableByteChannel file, boolean allPages)
+            throws IOException, DamagedException {
         try (BoltDatabase database = BoltDatabase.open(file)) {
             var cluster = new StoredClusterReader();
             var newest = new Newest();
-            database.skim(KEYS, BoltDatabase.Visitor.all(cluster, newest));
-            return new MemberDatabase(newest.revision, newest.storageVersion, database.size(), cluster.cluster());
+            var revisions = new StoredRevisions();
+            var all = BoltDatabase.Visitor.all(cluster, newest, revisions);
+            if (allPages) {
+                database.walk(all);
+            } else {
+                database.skim(KEYS, all);
+            }
+            return new MemberDatabase(
+                    Math.max(newest.revision, revisions.compacted()),
+                    newest.storageVersion,
+                    database.size(),
+                    cluster.cluster());
         }
     }
 

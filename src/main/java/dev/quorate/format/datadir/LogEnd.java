@@ -17,17 +17,16 @@ import java.util.stream.Stream;
  */
 public record LogEnd(Path file, long position, int checksum) {
 
-    static final LogEnd NONE = new LogEnd(Path.of(""), 0, 0);
+    /** Of a log without files. */
+    public static final LogEnd NONE = new LogEnd(Path.of(""), 0, 0);
 
-    private static final int ENTRY = 2;
-    private static final int STATE = 3;
     private static final int CONFIGURATION_CHANGE = 1;
     private static final int ADD_VOTER = 0;
     private static final int LONGEST_VARINT = 10;
 
     /** A record with this state, followed by the zeros that end a log. */
     byte[] record(long term, long vote, long commitIndex) {
-        return terminated(frame(STATE, numbers(term, vote, commitIndex), new SeededChecksum(checksum)));
+        return terminated(frame(LogFile.STATE, numbers(term, vote, commitIndex), new SeededChecksum(checksum)));
     }
 
     /**
@@ -39,11 +38,11 @@ public record LogEnd(Path file, long position, int checksum) {
         byte[] change = message(context.getBytes(StandardCharsets.UTF_8), 0, ADD_VOTER, member);
         SeededChecksum sum = new SeededChecksum(checksum);
         return terminated(
-                frame(ENTRY, message(change, CONFIGURATION_CHANGE, term, index), sum),
-                frame(STATE, numbers(term, vote, index), sum));
+                frame(LogFile.ENTRY, message(change, CONFIGURATION_CHANGE, term, index), sum),
+                frame(LogFile.STATE, numbers(term, vote, index), sum));
     }
 
-    private static byte[] terminated(byte[]... frames) {
+    static byte[] terminated(byte[]... frames) {
         var bytes = new ByteArrayOutputStream();
         Stream.of(frames).forEach(bytes::writeBytes);
         bytes.writeBytes(new byte[Long.BYTES]);
@@ -51,7 +50,7 @@ public record LogEnd(Path file, long position, int checksum) {
     }
 
     /** A record with its length and padding. Adds {@code content} to {@code sum}. */
-    private static byte[] frame(int type, byte[] content, SeededChecksum sum) {
+    static byte[] frame(int type, byte[] content, SeededChecksum sum) {
         sum.update(new Slice(content, 0, content.length));
         byte[] record = message(content, type, Integer.toUnsignedLong(sum.value()));
         int padding = -record.length & 7;
@@ -63,18 +62,19 @@ public record LogEnd(Path file, long position, int checksum) {
                 .array();
     }
 
-    /** A protobuf message whose fields are {@code values} and then {@code last}, which must have fewer than 128 bytes. */
-    private static byte[] message(byte[] last, long... values) {
+    /** A protobuf message whose fields are {@code values} and then {@code last}. */
+    static byte[] message(byte[] last, long... values) {
         var message = new ByteArrayOutputStream();
         message.writeBytes(numbers(values));
         message.write(values.length + 1 << 3 | 2);
-        message.write(last.length);
+        byte[] length = numbers(last.length);
+        message.write(length, 1, length.length - 1); // without its tag
         message.writeBytes(last);
         return message.toByteArray();
     }
 
     /** A protobuf message whose fields are numbers, from 1 on. */
-    private static byte[] numbers(long... values) {
+    static byte[] numbers(long... values) {
         ByteBuffer message = ByteBuffer.allocate(values.length * (1 + LONGEST_VARINT));
         for (int i = 0; i < values.length; i++) {
             message.put((byte) (i + 1 << 3));

@@ -18,7 +18,11 @@ import java.util.Optional;
  */
 final class LogFile {
 
+    static final int METADATA = 1;
+    static final int ENTRY = 2;
+    static final int STATE = 3;
     static final int CHECKSUM = 4;
+    static final int SNAPSHOT = 5;
 
     private static final int FRAME = Long.BYTES;
     private static final long LENGTH = 0x00ff_ffff_ffff_ffffL;
@@ -29,12 +33,15 @@ final class LogFile {
 
     private final InputStream file;
     private final long size;
-    private SeededChecksum checksum = new SeededChecksum(0);
+    private SeededChecksum checksum;
     private long position;
     private int checksumThere;
     private boolean torn;
 
-    LogFile(SeekableByteChannel channel) throws IOException {
+    /** @param before the checksum at the end of the file before it; 0 if that was not read */
+    LogFile(SeekableByteChannel channel, int before) throws IOException {
+        checksum = new SeededChecksum(before);
+        checksumThere = before;
         file = new BufferedInputStream(Channels.newInputStream(channel), BUFFER);
         size = channel.size();
     }
@@ -49,7 +56,8 @@ final class LogFile {
     /**
      * The next record; empty after the last one.
      *
-     * @throws DamagedException if it is damaged otherwise than by a write that did not finish
+     * @throws DamagedException if it is damaged otherwise than by a write that did not finish. The next call goes on
+     *     after it
      */
     Optional<Entry> next() throws IOException, DamagedException {
         byte[] frame = file.readNBytes(FRAME);
@@ -83,6 +91,7 @@ final class LogFile {
             if (hasUnwrittenSector(record)) {
                 return unfinished();
             }
+            position += FRAME + record.length;
             throw e;
         }
     }
@@ -99,17 +108,22 @@ final class LogFile {
                 ? new Slice(new byte[0], 0, 0)
                 : record.all(3).getLast();
         if (kind == CHECKSUM) {
-            require(checksum.value() == 0 || checksum.value() == expected);
+            boolean continues = checksum.value() == 0 || checksum.value() == expected;
             checksum = new SeededChecksum(expected);
+            if (!continues) {
+                throw new DamagedException("does not continue the file before it: a file is missing or incomplete");
+            }
         } else {
             checksum.update(content);
-            require(checksum.value() == expected);
+            require(expected);
         }
         return new Entry(kind, StoredMessage.of(content));
     }
 
-    private void require(boolean right) throws DamagedException {
-        if (!right) {
+    /** The next record can be checked in any case, as its checksum continues the one that is stored here. */
+    private void require(int expected) throws DamagedException {
+        if (checksum.value() != expected) {
+            checksum = new SeededChecksum(expected);
             throw new DamagedException("has a record with a wrong checksum at byte " + position);
         }
     }

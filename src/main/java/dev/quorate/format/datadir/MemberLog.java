@@ -27,6 +27,11 @@ public record MemberLog(
         LogEnd end,
         Optional<String> damage) {
 
+    /** False if the member has no log file. All numbers are 0 then. */
+    public boolean exists() {
+        return !end.equals(LogEnd.NONE);
+    }
+
     /**
      * The bytes that make etcd keep all entries, written at {@link #end} of a copy of the log.
      *

@@ -1,9 +1,19 @@
 package dev.quorate.format.datadir;
 
+import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.bolt.Slice;
+import dev.quorate.format.store.StoredMessage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
 
 /**
  * The raft snapshots of a member. It starts from the newest, and needs a database that has applied all entries up to it.
@@ -37,5 +47,29 @@ public record RaftSnapshots(List<String> names) {
                 ? Optional.empty()
                 : Optional.of(
                         "the database ends at index %d, but the log continues from %d".formatted(applied, needed));
+    }
+
+    /** Those in {@code directory}, without the files that etcd skips because their checksum is wrong. */
+    static RaftSnapshots undamaged(DirectoryFiles files, Path directory) throws IOException, InterruptedException {
+        List<String> names = new ArrayList<>();
+        for (String name : files.names(directory)) {
+            if (!NAME.matcher(name).matches() || isUndamaged(files, directory.resolve(name))) {
+                names.add(name);
+            }
+        }
+        return new RaftSnapshots(names);
+    }
+
+    /** See {@code Snapshot} in {@code snappb/snap.proto}. */
+    private static boolean isUndamaged(DirectoryFiles files, Path file) throws IOException, InterruptedException {
+        try (InputStream content = Channels.newInputStream(files.open(file))) {
+            byte[] bytes = content.readAllBytes();
+            StoredMessage snapshot = StoredMessage.of(new Slice(bytes, 0, bytes.length));
+            var checksum = new CRC32C();
+            snapshot.all(2).forEach(data -> data.addTo(checksum));
+            return !snapshot.all(2).isEmpty() && checksum.getValue() == snapshot.number(1);
+        } catch (DamagedException | NoSuchFileException _) {
+            return false;
+        }
     }
 }

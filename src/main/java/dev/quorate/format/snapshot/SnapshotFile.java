@@ -3,16 +3,21 @@ package dev.quorate.format.snapshot;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.Sha256;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.store.HistoryHash;
 import dev.quorate.format.store.StoredRevisions;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /** A snapshot file on this machine. */
@@ -94,6 +99,37 @@ public record SnapshotFile(Path path) {
                     + result.sha256() + ", which is not the one at its end");
         }
         return result.sha256();
+    }
+
+    /** Whether it is a whole number of pages, without a SHA-256 after them, as {@code member/snap/db} is. */
+    public boolean isDatabaseCopy() {
+        return SnapshotFaults.reading(path, () -> {
+            try (BoltDatabase database = open()) {
+                return Files.size(path) % database.pageSize() == 0;
+            }
+        });
+    }
+
+    /** The SHA-256 of the whole file, in hexadecimal. */
+    public String sha256() {
+        return SnapshotFaults.reading(path, () -> {
+            MessageDigest digest = Sha256.digest();
+            try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
+                Files.copy(path, out);
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        });
+    }
+
+    /** The revision of the newest key, to which a restore adds its {@code --bump-revision}. Reads only a few pages. */
+    public long newestRevision() {
+        return SnapshotFaults.reading(path, () -> {
+            try (BoltDatabase database = open()) {
+                Contents contents = new Contents();
+                database.skim("key", contents);
+                return contents.status(database.size()).revision();
+            }
+        });
     }
 
     /** Checks the SHA-256 if there is one: a copy from a data directory has none. */

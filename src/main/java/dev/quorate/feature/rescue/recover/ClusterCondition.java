@@ -21,6 +21,7 @@ enum ClusterCondition {
     STOPPED("no quorum, but starting the members is enough", "quorum-lost"),
     NO_QUORUM("no quorum: too few members answer", "quorum-lost"),
     QUORUM_LOST("quorum lost: too few members are left", "quorum-lost"),
+    ALL_DAMAGED("no member can start, but data can be saved from their files", "all-damaged"),
     DATA_LOST("data lost: no member that can be reached has any", "all-lost"),
     OLDER_DATA("data lost: the cluster serves, but lacks writes that it had", "started-empty"),
     SPLIT("split: the members belong to different clusters", "two-clusters"),

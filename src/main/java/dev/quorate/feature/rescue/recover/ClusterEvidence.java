@@ -8,7 +8,7 @@ import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.SizeLog;
-import java.util.Comparator;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * @param seen the last revision that this console has seen of it
  * @param highest the highest revision that it is known to have had with its present data
  * @param snapshot the newest undamaged one here; searched for only without a quorum, or if the revision has fallen
+ * @param since when it got its present data; the revision of an older snapshot cannot be compared with its own
  * @param serving collected only if all members serve
  * @param unknown empty if it has a cluster file
  */
@@ -47,6 +48,7 @@ record ClusterEvidence(
         Optional<SizeLog.Entry> seen,
         Optional<RevisionRecord> highest,
         Optional<LastSnapshot> snapshot,
+        Instant since,
         ServingEvidence serving,
         Optional<UnknownCluster> unknown,
         Optional<UnfinishedRecovery> recovery) {
@@ -141,13 +143,19 @@ record ClusterEvidence(
                 .toList();
     }
 
-    /** The member with the most complete data, of those that do not serve. */
+    /** The member of whose data most can be kept, of those that do not serve. It may be damaged. */
     Optional<MemberEvidence> survivor() {
-        Comparator<MemberEvidence> best =
-                Comparator.comparing(member -> member.data().orElseThrow(), DataDirectory.BEST_FIRST);
-        return members.stream()
-                .filter(member -> conditionOf(member).canVote())
-                .filter(member -> member.data().isPresent())
-                .min(best);
+        List<MemberEvidence> candidates =
+                members(condition -> condition.canVote() || condition == MemberCondition.DAMAGED).stream()
+                        .filter(member -> member.data().isPresent())
+                        .toList();
+        return DataDirectory.byKeptData(candidates, member -> member.data().orElseThrow()).stream()
+                .findFirst();
+    }
+
+    /** The snapshot, if it has writes that {@code data} lacks. */
+    Optional<LastSnapshot> snapshotAfter(DataDirectory data) {
+        return snapshot.filter(
+                last -> last.revision() > data.highestRevision() && last.saved().isAfter(since));
     }
 }

@@ -54,7 +54,9 @@ final class EvidenceCollector {
     private static final Duration LOGIN = Duration.ofMillis(400);
 
     private static final Duration CONNECTED_BY = Duration.ofSeconds(10);
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+
+    /** To read all files of the log of a member that is down: as a rule five, of 64 MB each. */
+    private static final Duration LONGEST = Duration.ofMinutes(5);
 
     private final ClusterHosts hosts;
     private final SizeLog sizes;
@@ -237,6 +239,7 @@ final class EvidenceCollector {
                 .or(() -> members.stream()
                         .flatMap(member -> member.data().stream())
                         .map(data -> data.clusterId())
+                        .filter(id -> id != 0)
                         .findFirst());
         Optional<RevisionRecord> highest =
                 endpoints.state().flatMap(state -> highest(assessed, state, endpoints.asked()));
@@ -263,6 +266,10 @@ final class EvidenceCollector {
                                 || highest.filter(earlier -> OlderData.hasFallen(endpoints.state(), earlier))
                                         .isPresent())
                         .flatMap(known -> snapshots.apply(known.spec().name())),
+                assessed.known()
+                        .flatMap(known -> RevisionRecord.of(known.home()))
+                        .map(RevisionRecord::time)
+                        .orElse(Instant.MIN),
                 endpoints.serving(),
                 assessed.unknown(),
                 recovery);

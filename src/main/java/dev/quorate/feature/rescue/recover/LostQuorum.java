@@ -162,10 +162,17 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
         DataDirectory data = survivor.data().orElseThrow();
         List<MemberEvidence> silent = are(MemberCondition.HOST_SILENT);
         List<Advice> advice = new ArrayList<>();
+        members.mountLog(evidence.members()).ifPresent(advice::add);
+        Optional<Advice> restore = rebuilding().restore();
+        boolean restoresMore = evidence.snapshotAfter(data).isPresent();
+        restore.filter(_ -> restoresMore)
+                .ifPresent(found -> advice.add(new Advice(found.command(), ifGone(silent) + found.effect())));
+        String source = survivor.name()
+                + data.part().map(part -> " with " + part.text()).orElse("");
         advice.add(new Advice(
                 "recover force-new-cluster" + evidence.scope() + rebuilding().without(),
                 "%scontinues from %s, up to revision %s%s"
-                        .formatted(ifGone(silent), survivor.name(), data.reachedRevision(), missing(data))));
+                        .formatted(ifGone(silent), source, data.reachedRevision(), missing(data))));
         if (silent.size() >= atBest.missing()) {
             advice.add(new Advice(
                     "",
@@ -174,8 +181,9 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
         } else if (!silent.isEmpty()) {
             advice.add(RebuildAdvice.startFirst(silent));
         }
-        rebuilding().restore().ifPresent(advice::add);
-        return assessment(ClusterCondition.QUORUM_LOST, advice);
+        restore.filter(_ -> !restoresMore).ifPresent(advice::add);
+        boolean anyStarts = !evidence.members(MemberCondition::canVote).isEmpty();
+        return assessment(anyStarts ? ClusterCondition.QUORUM_LOST : ClusterCondition.ALL_DAMAGED, advice);
     }
 
     /** What the members that are gone may have had on top of that. */
@@ -186,7 +194,10 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
                                 entry.revision() - data.highestRevision(),
                                 entry.revision(),
                                 RebuildAdvice.time(entry.time())))
-                .orElse("; writes that only the other members have are lost");
+                .orElse(
+                        data.startable()
+                                ? "; writes that only the other members have are lost"
+                                : "; writes that only damaged files have are lost");
     }
 
     private Assessment dataLost() {

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.kernel.output.Quoting;
+import java.util.List;
 import java.util.Optional;
 
 /** What to do about one member while the others have a quorum. */
@@ -25,7 +26,13 @@ record MemberAdvice(ClusterEvidence evidence) {
                         : new Advice(
                                 evidence.hosts() ? "host logs --explain --hosts " + name + evidence.context() : "",
                                 "the process of " + name + " runs, but does not take part: etcd's log says why");
-            case DAMAGED, FOREIGN, NOT_LISTED -> rebuild(name);
+            case DAMAGED, FOREIGN, NOT_LISTED ->
+                mountLog(List.of(member))
+                        .map(mount -> new Advice(
+                                "",
+                                mount.effect() + ". If the log is gone, run "
+                                        + rebuild(name).command()))
+                        .orElseGet(() -> rebuild(name));
             case EMPTY -> new Advice(replace(name), COPIED);
             case UNREADABLE -> new Advice("", "make the files of " + name + " readable, then run recover again");
             case HOST_SILENT ->
@@ -41,6 +48,18 @@ record MemberAdvice(ClusterEvidence evidence) {
                                 "start etcd on the host of %s; only if that is gone for good, run member remove %s"
                                         .formatted(name, name + evidence.context()));
         };
+    }
+
+    /** A repair would write a new log to the mount point, and the disk would hide it later. */
+    Optional<Advice> mountLog(List<MemberEvidence> members) {
+        List<MemberEvidence> lacking =
+                members.stream().filter(MemberEvidence::lacksLog).toList();
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Advice(
+                        "",
+                        "check whether the disk with the write-ahead log of %s is mounted; if not, mount it, then run %s; %s"
+                                .formatted(MemberEvidence.names(lacking), up(), Advice.NOTHING_LOST)));
     }
 
     /** What the log says to do, if the member ended by itself and its last words are known. */

@@ -104,4 +104,9 @@ record MemberEvidence(
                 .or(() -> findings.flatMap(found -> found.installation().version())
                         .map(String::valueOf));
     }
+
+    /** Whether it has a database, but no file of its write-ahead log. */
+    boolean lacksLog() {
+        return data().filter(data -> !data.log().exists()).isPresent();
+    }
 }

@@ -8,6 +8,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.schedule.ScheduleStatus;
 import dev.quorate.change.stages.MemberSteps;
+import dev.quorate.feature.rescue.recover.plan.MemberData;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
@@ -44,7 +45,7 @@ record MemberFindings(
         PkiStore store = cluster.pki(clock);
         List<Certificate> authorities =
                 store.hasAuthority() ? store.authorityChain().certificates() : List.of();
-        Optional<DataDirectory> data = node.readData();
+        Optional<DataDirectory> data = MemberData.of(node);
         return new MemberFindings(
                 data,
                 service == State.DEAD ? LogReason.fatal(node).orElse("") : "",

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Copies the data of a stopped member, $1, and its write-ahead log, $2, into the new directory $3. Ends an etcd that an
 # interrupted attempt may have left running there. Follows symbolic links: etcd writes to the copy, never to the original.
+# If $1 is empty, so is the new directory.
 set -e
 umask 077
 if [ -f "$3/process" ]; then
@@ -10,6 +11,8 @@ fi
 rm -rf -- "$3"
 # A failed copy must not leave the disk full.
 trap '[ $? -eq 0 ] || rm -rf -- "$3"' EXIT
+mkdir -p -- "$3"
+[ -n "$1" ] || exit 0
 mkdir -p -- "$3/data/member"
 cp -aL --reflink=auto -- "$1/snap" "$3/data/member/snap"
 cp -aL --reflink=auto -- "$2" "$3/data/member/wal"

@@ -13,9 +13,11 @@ import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.feature.rescue.recover.EndpointEvidence.Identity;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogEnd;
+import dev.quorate.format.datadir.LogEntries;
 import dev.quorate.format.datadir.LogPosition;
 import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
@@ -47,6 +49,7 @@ final class BrokenCluster {
     private Optional<LastSnapshot> snapshot = Optional.empty();
     private Optional<RevisionRecord> highest = Optional.empty();
     private ServingEvidence serving = ServingEvidence.NONE;
+    private Instant since = Instant.MIN;
     private boolean hosts = true;
     private boolean created = true;
 
@@ -113,6 +116,29 @@ final class BrokenCluster {
 
     BrokenCluster damaged() {
         return dead(ROOM, findings(data(2, 10, Optional.of("the database is truncated")), "", List.of()));
+    }
+
+    /** A member whose log is damaged, and whose database has this revision at index 10. */
+    BrokenCluster withDatabaseOnly(long revision) {
+        return databaseOnly(log(CLUSTER, 2, 3), revision);
+    }
+
+    BrokenCluster withoutLog() {
+        return databaseOnly(new MemberLog(0, 0, LogPosition.START, 0, 0, 0, false, LogEnd.NONE, Optional.empty()), 10);
+    }
+
+    private BrokenCluster databaseOnly(MemberLog log, long revision) {
+        var database = new MemberDatabase(
+                revision, Optional.empty(), 20_000, database(3, false).cluster());
+        var part = new UsablePart(10, new LogPosition(2, 10), new LogEntries(List.of()));
+        var data =
+                new DataDirectory(log, Optional.of(database), Optional.of("the log is of no use"), Optional.of(part));
+        return dead(ROOM, findings(Optional.of(data), "", List.of()));
+    }
+
+    BrokenCluster createdAt(Instant time) {
+        since = time;
+        return this;
     }
 
     /** A member whose host does not answer. */
@@ -234,6 +260,7 @@ final class BrokenCluster {
                 seen,
                 highest,
                 snapshot,
+                since,
                 serving,
                 hosts ? Optional.empty() : Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", "")),
                 Optional.empty());

@@ -52,16 +52,17 @@ record CheckInPlace(String cluster, Node member, List<Node> nodes, int voters) i
 
     private StepState judge(Survivors left) {
         Optional<Survivor> own = left.found().stream()
-                .filter(each -> each.node().name().equals(member.name()))
+                .filter(each ->
+                        each.node().name().equals(member.name()) && each.data().startable())
                 .findFirst();
         if (own.isEmpty()) {
             return StepState.blocked(member.name() + " has no data that etcd can start with", "leave out --in-place");
         }
         Survivor best = left.found().getFirst();
-        if (best.data().log().last().compareTo(own.get().data().log().last()) > 0) {
+        if (best.data().kept().compareTo(own.get().data().kept()) > 0) {
             return StepState.blocked(
                     best.described() + ", which is more than " + member.name() + " has",
-                    "use --in-place " + best.node().name());
+                    best.data().startable() ? "use --in-place " + best.node().name() : "leave out --in-place");
         }
         // A member that was forced before knows only itself, but the others may still have their quorum.
         Survivors all = left.voters() == 1 ? new Survivors(left.found(), left.damaged(), voters) : left;

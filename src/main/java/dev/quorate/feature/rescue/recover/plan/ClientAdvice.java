@@ -1,11 +1,14 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.change.node.Node;
 import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.model.nodeconfig.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What an operator must do for the clients of a cluster after its data was replaced, as far as its keys tell. */
 record ClientAdvice(VerifiedSnapshot snapshot) {
@@ -33,7 +36,21 @@ record ClientAdvice(VerifiedSnapshot snapshot) {
         if (snapshot.authentication()) {
             lines.add(
                     "authentication is enabled, with the users and passwords of the restored data; if that of root is lost, recover auth sets a new one");
+            lines.add(
+                    "restart all clients that log in with a password: with a token from before the recovery, their calls can hang");
         }
         return lines;
+    }
+
+    /** The keys of the v2 API are not in the database, and so in no snapshot. */
+    static Optional<String> aboutV2Keys(List<Node> members) {
+        Setting enabled = Setting.ofFlag("enable-v2").orElseThrow();
+        return members.stream()
+                .flatMap(member -> member.settings().get(enabled).stream())
+                .filter(Boolean::parseBoolean)
+                .findAny()
+                .map(
+                        _ ->
+                                "enable-v2 is set, and the new cluster has none of the keys of the v2 API: only 'recover force-new-cluster --in-place MEMBER' keeps them");
     }
 }

@@ -33,18 +33,31 @@ record DataSalvage(Survivor survivor) {
     VerifiedSnapshot saveTo(Path file) throws InterruptedException {
         Node node = survivor.node();
         Host host = node.host();
-        Path directory = MemberStorage.of(node, "survivor").getFirst().copied();
+        Path directory = workDirectory(node);
         Path copy = directory.resolve("data").resolve("member");
         host.run(COPY.changes(node.data(), node.logDirectory(), directory).within(LIMIT))
                 .orThrow();
         commit(host, copy.resolve("wal"));
-        host.run(APPLY.changes(node.program().etcd(), directory, LIMIT.toSeconds())
-                        .within(LIMIT.plusMinutes(1)))
-                .orThrow();
-        VerifiedSnapshot snapshot =
-                DownloadedSnapshot.save(host, copy.resolve("snap").resolve("db"), file, this::requireAll);
+        applyLog(node, directory);
+        VerifiedSnapshot snapshot = DownloadedSnapshot.save(
+                host,
+                copy.resolve("snap").resolve("db"),
+                file,
+                saved -> requireAll(node, saved, survivor.data().lastIndex()));
         host.files().delete(directory);
         return snapshot;
+    }
+
+    static Path workDirectory(Node node) throws InterruptedException {
+        return MemberStorage.of(node, "survivor").getFirst().copied();
+    }
+
+    /** Runs etcd alone on the data in {@code directory} until it has applied its log. */
+    static void applyLog(Node node, Path directory) throws InterruptedException {
+        node.host()
+                .run(APPLY.changes(node.program().etcd(), directory, LIMIT.toSeconds())
+                        .within(LIMIT.plusMinutes(1)))
+                .orThrow();
     }
 
     /** Records in the survivor's log, or in a copy of it at {@code log}, that all its entries are committed and that it votes. */
@@ -57,14 +70,12 @@ record DataSalvage(Survivor survivor) {
     }
 
     /** Before 3.5, the database records only the index of the last write, and a log can end with other entries. */
-    private void requireAll(VerifiedSnapshot snapshot) {
-        long wanted = survivor.data().lastIndex();
-        if (snapshot.lastIndex() < wanted && survivor.node().program().version().atLeast(new EtcdVersion(3, 5, 0))) {
+    static void requireAll(Node node, VerifiedSnapshot snapshot, long wanted) {
+        if (snapshot.lastIndex() < wanted && node.program().version().atLeast(new EtcdVersion(3, 5, 0))) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "etcd applied the log only up to index %d of %d".formatted(snapshot.lastIndex(), wanted),
-                    "the data of %s was not changed; run it again"
-                            .formatted(survivor.node().name()));
+                    "the data of %s was not changed; run it again".formatted(node.name()));
         }
     }
 }

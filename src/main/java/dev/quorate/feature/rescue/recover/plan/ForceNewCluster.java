@@ -59,7 +59,8 @@ final class ForceNewCluster implements RecoveryOperation {
         Path file = context.home().directory().resolve("snapshots").resolve("survivor-" + record.mark() + ".db");
         int voters = voters(context.home(), context.spec());
         SurvivorChoice choice = new SurvivorChoice(cluster, stages.nodes(), voters, from);
-        SalvageData step = new SalvageData(choice, file, this::found);
+        SalvageData step = new SalvageData(
+                choice, file, new HostRestoreTools(context.tools().binaries()), this::found);
         salvage = Optional.of(step);
         Path journal = RecoveryRecord.file(context.home());
         Stage check = Stage.of(new CheckSurvivors(choice, file, journal));
@@ -99,10 +100,14 @@ final class ForceNewCluster implements RecoveryOperation {
         // A chosen member may still serve, and its position would change the plan's hash with every write.
         String lost = from.isPresent()
                 ? ". Writes that only the other members have are lost"
-                : ": " + best.described() + ". Later writes, which only the lost members had, are lost";
+                : ": " + best.described()
+                        + ". Later writes, which only %s had, are lost"
+                                .formatted(
+                                        best.data().startable() ? "the lost members" : "damaged files or lost members");
         losses.add("%s becomes a new cluster with the data of %s%s"
                 .formatted(cluster, best.node().name(), lost));
         losses.addAll(left.losses());
+        losses.addAll(recovery.warnings());
         return String.join("; ", losses);
     }
 

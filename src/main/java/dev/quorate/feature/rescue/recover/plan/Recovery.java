@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What all recoveries have in common: which members take part, how they are told apart, and how long they take. */
 final class Recovery {
@@ -44,6 +45,8 @@ final class Recovery {
     private final Set<String> without;
     private final Clock clock;
     private Optional<Instant> begun = Optional.empty();
+    private Optional<RevisionBump> revision = Optional.empty();
+    private List<String> warnings = List.of();
     /** Of the interrupted recovery that this one continues. */
     private Optional<RecoveryPhase> continued = Optional.empty();
 
@@ -92,19 +95,34 @@ final class Recovery {
                 context.spec(),
                 subject,
                 context.timestamp(),
-                new RecoveryRequest(snapshot, from, Optional.empty(), bump, without));
+                new RecoveryRequest(snapshot, from, Optional.empty(), bump, without),
+                RevisionBump.highestIn(context));
         RecoveryRecord found = RecoveryRecord.of(context.home(), fresh);
         continued = Optional.of(found)
                 .filter(record -> !record.equals(fresh))
                 .map(record -> phase(record, context))
                 .filter(phase -> phase != RecoveryPhase.OBSOLETE);
-        return continues() ? found : fresh;
+        RecoveryRecord used = continues() ? found : fresh;
+        revision = Optional.of(
+                new RevisionBump(bump, used.highest(), context.spec().etcd().version()));
+        warnings = Stream.of(
+                        revision.flatMap(RevisionBump::warning),
+                        ClientAdvice.aboutV2Keys(OperationContext.nodes(context.reached())))
+                .flatMap(Optional::stream)
+                .toList();
+        return used;
+    }
+
+    /** What else the recovery of the last {@link #record} costs. */
+    List<String> warnings() {
+        return warnings;
     }
 
     /** The record of a recovery on the original data of {@code survivor}. It only tells {@code recover} which line continues it. */
     RecoveryRecord recordInPlace(OperationContext context, String survivor) {
         var request = new RecoveryRequest(Optional.empty(), Optional.empty(), Optional.of(survivor), bump, without);
-        return RecoveryRecord.of(context.home(), fresh(context.spec(), request.line(), context.timestamp(), request));
+        return RecoveryRecord.of(
+                context.home(), fresh(context.spec(), request.line(), context.timestamp(), request, 0));
     }
 
     private static RecoveryPhase phase(RecoveryRecord interrupted, OperationContext context) {
@@ -137,8 +155,9 @@ final class Recovery {
         return continued.equals(Optional.of(RecoveryPhase.VERIFIED));
     }
 
-    private RecoveryRecord fresh(ClusterSpec spec, String subject, String mark, RecoveryRequest request) {
-        return new RecoveryRecord(clock.instant(), subject + " " + commonTo(spec), mark, token, false, request);
+    private RecoveryRecord fresh(ClusterSpec spec, String subject, String mark, RecoveryRequest request, long highest) {
+        return new RecoveryRecord(
+                clock.instant(), subject + " " + commonTo(spec), mark, token, false, request, highest);
     }
 
     /**
@@ -214,8 +233,9 @@ final class Recovery {
     /** Records that the hosts match the cluster file, and tells the operator what is left to do. */
     void end(Invocation line, KnownCluster cluster, VerifiedSnapshot data) {
         cluster.recordApplied();
-        RevisionRecord.write(cluster.home(), data.revision());
+        RevisionRecord.write(cluster.home(), revision.orElseThrow().raised(data.revision()));
         line.note(servedBefore() ? outcomeBefore(cluster, data) : outcome(cluster, data));
+        warnings.forEach(line::note);
         new ClientAdvice(data).lines().forEach(line::note);
         noteLeftOut(line, cluster);
         RecoveryRecord.delete(cluster.home());

@@ -41,12 +41,14 @@ import java.util.function.Supplier;
 final class RecoveryCommands implements CommandGroup {
 
     private static final Argument<String> SNAPSHOT = Argument.required(
-            "snapshot", ValueTypes.FILE.completing(CompletionKind.SNAPSHOT), "a file that snapshot save wrote");
+            "snapshot",
+            ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
+            "a file that snapshot save wrote, or a copy of member/snap/db");
     private static final Flag<Long> BUMP = Flag.value(
             "bump-revision",
             ValueType.of("int", RecoveryCommands::bump),
             RecoveryRequest.DEFAULT_BUMP,
-            "amount to add to the newest revision, so that clients notice that the data was replaced; 0 for none");
+            "amount to add to the highest known revision, so that clients notice that the data was replaced; 0 for none");
 
     private static final Flag<List<String>> WITHOUT = Flag.repeated(
             "without",
@@ -103,7 +105,8 @@ final class RecoveryCommands implements CommandGroup {
                         .details("""
                             For a cluster that has lost its quorum for good. Uses the surviving member that has the most data, and \
                             first shows what may be lost. Copies its data, lets etcd apply the whole write-ahead log to the copy, and \
-                            starts all members as a new cluster with the result.
+                            starts all members as a new cluster with the result. Of damaged data, it uses what is undamaged: the \
+                                database, the log, or both. That also rescues a cluster of one member.
 
                             Old data is never changed or deleted. If the command is interrupted, run it again. Members whose hosts \
                             are gone are left out with --without.
@@ -154,7 +157,7 @@ final class RecoveryCommands implements CommandGroup {
         KnownCluster cluster = onNewHosts(line);
         Recovery recovery = recovery(line, cluster);
         var folder = new SnapshotFolder(shared.home(), shared.sessions(), shared.clock());
-        VerifiedSnapshot snapshot = VerifiedSnapshot.of(Path.of(folder.resolved(line.get(SNAPSHOT))));
+        VerifiedSnapshot snapshot = VerifiedSnapshot.ofSnapshotOrDatabase(Path.of(folder.resolved(line.get(SNAPSHOT))));
         run(line, cluster, new RestoreCluster(cluster, snapshot, recovery));
     }
 

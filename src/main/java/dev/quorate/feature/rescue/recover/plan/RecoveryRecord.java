@@ -25,9 +25,16 @@ import java.util.Optional;
  * @param mark a timestamp, part of the names of directories on the hosts
  * @param token the token of the new cluster
  * @param verified whether the new cluster is complete, so that only temporary files are left to delete
+ * @param highest the highest revision that the old cluster was known to have; all members must get the same new one
  */
 record RecoveryRecord(
-        Instant begun, String subject, String mark, String token, boolean verified, RecoveryRequest request) {
+        Instant begun,
+        String subject,
+        String mark,
+        String token,
+        boolean verified,
+        RecoveryRequest request,
+        long highest) {
 
     /** After this time, a recovery begins again: the hosts may have changed too much. */
     private static final Duration VALID = Duration.ofHours(24);
@@ -73,21 +80,22 @@ record RecoveryRecord(
         }
     }
 
-    /** Returns nothing if the file is incomplete. */
+    /** Returns nothing if the file is incomplete. The last line is optional. */
     private static Optional<RecoveryRecord> parse(List<String> lines) {
-        return lines.size() == 10
+        return lines.size() == 10 || lines.size() == 11
                 ? Optional.of(new RecoveryRecord(
                         Instant.ofEpochSecond(Long.parseLong(lines.getFirst())),
                         lines.get(1),
                         lines.get(2),
                         lines.get(3),
                         Boolean.parseBoolean(lines.get(4)),
-                        RecoveryRequest.parse(lines.subList(5, 10))))
+                        RecoveryRequest.parse(lines.subList(5, 10)),
+                        lines.size() == 11 ? Long.parseLong(lines.getLast()) : 0))
                 : Optional.empty();
     }
 
     RecoveryRecord afterVerification() {
-        return new RecoveryRecord(begun, subject, mark, token, true, request);
+        return new RecoveryRecord(begun, subject, mark, token, true, request, highest);
     }
 
     /** The step that writes it. */
@@ -97,6 +105,6 @@ record RecoveryRecord(
 
     String text() {
         return begun.getEpochSecond() + "\n" + subject + "\n" + mark + "\n" + token + "\n" + verified + "\n"
-                + request.text();
+                + request.text() + highest + "\n";
     }
 }

@@ -6,10 +6,12 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -69,10 +71,16 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
         if (recovery.hasReplacedAll()) {
             return new Risk.Loss("an interrupted recovery of " + name + " continues; no data is replaced again", name);
         }
-        return new Risk.Loss(
+        List<String> losses = new ArrayList<>();
+        losses.add(
                 "all data of %s is replaced by that of %s, revision %d, saved %s; later writes are lost to the cluster, and the old data is moved aside on each host"
-                        .formatted(name, snapshot.file().getFileName(), snapshot.revision(), snapshot.saved()),
-                name);
+                        .formatted(name, snapshot.file().getFileName(), snapshot.revision(), snapshot.saved()));
+        if (new SnapshotFile(snapshot.file()).isDatabaseCopy()) {
+            losses.add(
+                    "the file is a copy of a database: its pages are undamaged, but it has no checksum for its values, and lacks writes that were only in the log");
+        }
+        losses.addAll(recovery.warnings());
+        return new Risk.Loss(String.join("; ", losses), name);
     }
 
     @Override

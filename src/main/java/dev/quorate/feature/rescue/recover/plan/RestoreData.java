@@ -1,9 +1,11 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.snapshot.RestoreRequest;
 import dev.quorate.change.snapshot.RestoreTool;
+import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
@@ -15,7 +17,7 @@ import java.util.List;
  * Restores a snapshot on a member's host, next to the member's data, which stays as it is. The member may run meanwhile.
  *
  * @param snapshot the file on the operator's machine
- * @param bump amount to add to the newest revision, if the restore tool can do that
+ * @param bump amount to add to the highest known revision, if the restore tool can do that
  */
 record RestoreData(StagedData data, RecoveryRecord record, Path snapshot, long bump, HostRestoreTools tools)
         implements Step {
@@ -37,8 +39,8 @@ record RestoreData(StagedData data, RecoveryRecord record, Path snapshot, long b
         if (data.progress() != StagedData.Progress.NOTHING) {
             return StepState.done("restored");
         }
-        List<String> changes = List.of(
-                "restore %s into %s with --bump-revision %d".formatted(snapshot.getFileName(), data.data(), bump));
+        List<String> changes = List.of("restore %s into %s %s"
+                .formatted(snapshot.getFileName(), data.data(), revision().text()));
         return Files.exists(snapshot)
                 ? StepState.needed(
                         "writes after " + snapshot.getFileName() + " will be lost; its data is not touched yet",
@@ -51,11 +53,20 @@ record RestoreData(StagedData data, RecoveryRecord record, Path snapshot, long b
         Node node = data.node();
         data.begin();
         Path copy = data.directory().resolve("snapshot.db");
-        node.host().files().uploadTemporary(snapshot, copy); // the restore tool checks its SHA-256
+        if (new SnapshotFile(snapshot).isDatabaseCopy()) {
+            node.host().files().upload(snapshot, copy, FileAccess.PRIVATE);
+        } else {
+            node.host().files().uploadTemporary(snapshot, copy); // the restore tool checks its SHA-256
+        }
         RestoreTool tool = tools.on(node, data.directory());
-        tool.restore(node.host(), request(copy, tool.bumps() ? bump : 0));
+        long newest = new SnapshotFile(snapshot).newestRevision();
+        tool.restore(node.host(), request(copy, revision().raised(newest) - newest));
         node.host().files().delete(copy);
         data.complete();
+    }
+
+    private RevisionBump revision() {
+        return new RevisionBump(bump, record.highest(), data.node().program().version());
     }
 
     private RestoreRequest request(Path copy, long raised) throws InterruptedException {
@@ -68,7 +79,7 @@ record RestoreData(StagedData data, RecoveryRecord record, Path snapshot, long b
                         String.join(",", new JoiningMember(node).peerUrls()),
                         String.join(",", node.settings().list(Setting.INITIAL_CLUSTER)),
                         record.token()),
-                false,
+                new SnapshotFile(snapshot).isDatabaseCopy(),
                 new RestoreRequest.Tuning(raised, 0));
     }
 }

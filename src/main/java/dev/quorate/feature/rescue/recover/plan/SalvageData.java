@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ final class SalvageData extends InformedStep<Survivors> {
 
     private final SurvivorChoice choice;
     private final Path file;
+    private final HostRestoreTools tools;
     private final Consumer<Survivors> seen;
     private Optional<VerifiedSnapshot> salvaged = Optional.empty();
 
@@ -24,7 +26,8 @@ final class SalvageData extends InformedStep<Survivors> {
      * @param file the snapshot to write on the operator's machine
      * @param seen receives what is left of the cluster
      */
-    SalvageData(SurvivorChoice choice, Path file, Consumer<Survivors> seen) {
+    SalvageData(SurvivorChoice choice, Path file, HostRestoreTools tools, Consumer<Survivors> seen) {
+        this.tools = tools;
         this.choice = choice;
         this.file = file;
         this.seen = seen;
@@ -58,8 +61,13 @@ final class SalvageData extends InformedStep<Survivors> {
         }
         Survivor best = survivors.found().getFirst();
         List<String> changes = new ArrayList<>(survivors.losses());
-        changes.add("copy the data of %s on its host".formatted(best.node().name()));
-        changes.add("apply the whole log to the copy, with etcd cut off from the network");
+        Optional<UsablePart> part = best.data().part();
+        changes.add("copy the %sdata of %s on its host"
+                .formatted(part.isPresent() ? "undamaged " : "", best.node().name()));
+        if (part.map(UsablePart::usesLog).orElse(true)) {
+            changes.add("apply the %s to the copy, with etcd cut off from the network"
+                    .formatted(part.isPresent() ? "undamaged log entries" : "whole log"));
+        }
         changes.add("save a snapshot of it as " + file);
         return StepState.needed(best.described() + "; later writes are lost", changes);
     }
@@ -68,7 +76,11 @@ final class SalvageData extends InformedStep<Survivors> {
     protected void change(Survivors survivors) throws InterruptedException {
         Survivor best = survivors.found().getFirst();
         SalvagedLog.of(best.data()).keepWith(file);
-        salvaged = Optional.of(new DataSalvage(best).saveTo(file));
+        Optional<UsablePart> part = best.data().part();
+        salvaged = Optional.of(
+                part.isPresent()
+                        ? new PartialSalvage(best.node(), part.get(), tools).saveTo(file)
+                        : new DataSalvage(best).saveTo(file));
     }
 
     /** The snapshot, which an interrupted recovery may have made. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 record SalvagedLog(long clusterId, LogPosition last) {
 
     static SalvagedLog of(DataDirectory data) {
-        return new SalvagedLog(data.clusterId(), data.log().last());
+        return new SalvagedLog(data.clusterId(), data.kept());
     }
 
     private static Path file(Path snapshot) {
@@ -51,6 +51,6 @@ record SalvagedLog(long clusterId, LogPosition last) {
     }
 
     boolean isOutdatedBy(DataDirectory data) {
-        return data.clusterId() == clusterId && data.log().last().compareTo(last) > 0;
+        return data.clusterId() == clusterId && data.kept().compareTo(last) > 0;
     }
 }

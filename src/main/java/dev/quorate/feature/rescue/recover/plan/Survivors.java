@@ -10,11 +10,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The members of a lost cluster that have data etcd can start with, the one with most data first.
+ * The members of a lost cluster that have data to recover from, damaged or not, the one with most data first.
  *
- * @param damaged members with data that etcd cannot start with, although it may have later writes
+ * @param damaged members of whose data nothing can be used, although it may have later writes
  * @param voters number of members that the cluster had
  */
 record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
@@ -42,15 +43,16 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
                 .filter(number -> number > 0)
                 .findFirst()
                 .orElse(voters);
+        List<Survivor> usable = DataDirectory.byKeptData(all, Survivor::data);
         return new Survivors(
-                all.stream().filter(survivor -> survivor.data().startable()).toList(),
-                all.stream().filter(survivor -> !survivor.data().startable()).toList(),
+                usable,
+                all.stream().filter(survivor -> !usable.contains(survivor)).toList(),
                 known);
     }
 
     /** Empty if {@code node} has no data. */
     static Optional<Survivor> look(Node node) throws InterruptedException {
-        return node.readData().map(data -> new Survivor(node, data));
+        return MemberData.of(node).map(data -> new Survivor(node, data));
     }
 
     /** Whether the most complete log that is left ends before that of {@code earlier}. */
@@ -61,19 +63,30 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
     private LogPosition last() {
         return found.stream()
                 .findFirst()
-                .map(survivor -> survivor.data().log().last())
+                .map(survivor -> survivor.data().kept())
                 .orElse(LogPosition.START);
     }
 
-    /** Why the data of the {@link #damaged} members is left out, one sentence for each. */
+    /** What is wrong with the data that is used, and why that of the {@link #damaged} members is left out. */
     List<String> losses() {
+        Stream<String> used = found.stream()
+                .limit(1)
+                .flatMap(best -> best
+                        .data()
+                        .damage()
+                        .map(damage -> "etcd cannot start with the data of %s: %s"
+                                .formatted(best.node().name(), damage))
+                        .stream());
+        return Stream.concat(used, unused()).toList();
+    }
+
+    private Stream<String> unused() {
         return damaged.stream()
                 .map(survivor -> "the data of %s, up to index %d, cannot be used: %s"
                         .formatted(
                                 survivor.node().name(),
                                 survivor.data().lastIndex(),
-                                survivor.data().damage().orElse("")))
-                .toList();
+                                survivor.data().damage().orElse("")));
     }
 
     /** Why no new cluster may be made from them; empty if one may. */
@@ -81,6 +94,7 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
         if (found.stream()
                         .map(Survivor::data)
                         .mapToLong(DataDirectory::clusterId)
+                        .filter(id -> id != 0)
                         .distinct()
                         .count()
                 > 1) {
@@ -110,6 +124,9 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
     }
 
     private long votes() {
-        return found.stream().filter(survivor -> !survivor.data().isLearner()).count();
+        return found.stream()
+                .filter(survivor ->
+                        survivor.data().startable() && !survivor.data().isLearner())
+                .count();
     }
 }

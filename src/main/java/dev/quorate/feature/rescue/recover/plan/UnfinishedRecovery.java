@@ -81,7 +81,8 @@ public record UnfinishedRecovery(
         var recovery = new Recovery(PlanOptions.NONE, request.bump(), record.token(), request.without(), clock);
         try {
             String subject = request.snapshot()
-                    .map(file -> new RestoreCluster(cluster, VerifiedSnapshot.of(file), recovery).subject())
+                    .map(file -> new RestoreCluster(cluster, VerifiedSnapshot.ofSnapshotOrDatabase(file), recovery)
+                            .subject())
                     .orElse(request.inPlace().isPresent() ? request.line() : ForceNewCluster.subject(request.from()));
             return recovery.isOnRecord(cluster, subject);
         } catch (OperatorException _) {

@@ -24,7 +24,10 @@ class ClientAdviceTest {
 
     @Test
     void saysWhosePasswordsCount() {
-        assertThat(advice(true)).singleElement().asString().contains("passwords of the restored data");
+        assertThat(advice(true))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("passwords of the restored data"),
+                        second -> assertThat(second).startsWith("restart all clients that log in with a password"));
     }
 
     private static List<String> advice(boolean authentication, String... prefixes) {

@@ -39,6 +39,15 @@ class RecoveryRecordTest {
     }
 
     @Test
+    void aRecordWithoutTheHighestRevisionIsContinued() throws IOException {
+        keep(fresh(NOW, "restore a.db", "first").text().replaceFirst("16\n$", ""));
+
+        assertThat(of(fresh(NOW, "restore a.db", "second")))
+                .extracting(RecoveryRecord::token, RecoveryRecord::highest)
+                .containsExactly("first", 0L);
+    }
+
+    @Test
     void anIncompleteRecordIsIgnored() throws IOException {
         keep("1766026800\nrestore a.db\n");
         RecoveryRecord fresh = fresh(NOW, "restore a.db", "second");
@@ -69,7 +78,8 @@ class RecoveryRecordTest {
                         Optional.of("etcd1"),
                         Optional.empty(),
                         5,
-                        Set.of("etcd3", "etcd2")));
+                        Set.of("etcd3", "etcd2")),
+                16);
     }
 
     private void keep(String text) throws IOException {

@@ -80,7 +80,8 @@ class RestoreClusterTest {
                                 "mark",
                                 "first",
                                 false,
-                                new RecoveryRequest(Optional.of(FILE), Optional.empty(), Optional.empty(), 0, Set.of()))
+                                new RecoveryRequest(Optional.of(FILE), Optional.empty(), Optional.empty(), 0, Set.of()),
+                                0)
                         .text());
 
         assertThat(restore.size()).isZero();

@@ -1,0 +1,36 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.change.node.LogReason;
+import dev.quorate.change.node.Node;
+import dev.quorate.format.datadir.DataDirectories;
+import dev.quorate.format.datadir.DataDirectory;
+import java.util.Optional;
+
+/** Reads the data of a member as thoroughly as a decision about its recovery needs. */
+public final class MemberData {
+
+    /** A larger database takes too long to read over SSH, unless there is a reason to doubt it. */
+    private static final long ALWAYS_CHECKED = 128L << 20;
+
+    private MemberData() {}
+
+    /** Empty if it has none. The files of a running member change, and etcd has checked them at its start. */
+    public static Optional<DataDirectory> of(Node node) throws InterruptedException {
+        if (node.status().alive()) {
+            Optional<DataDirectory> found = node.readData();
+            if (found.filter(DataDirectory::startable).isPresent()) {
+                return found;
+            }
+        }
+        Optional<DataDirectory> found = examine(node, ALWAYS_CHECKED);
+        boolean unchecked = found.filter(DataDirectory::startable)
+                .flatMap(DataDirectory::database)
+                .filter(database -> database.size() > ALWAYS_CHECKED)
+                .isPresent();
+        return unchecked && LogReason.fatal(node).isPresent() ? examine(node, Long.MAX_VALUE) : found;
+    }
+
+    private static Optional<DataDirectory> examine(Node node, long largest) throws InterruptedException {
+        return DataDirectories.on(node.host()).examine(node.dataDirectory(), node.logDirectory(), largest);
+    }
+}

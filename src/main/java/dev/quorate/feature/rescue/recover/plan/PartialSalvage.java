@@ -1,0 +1,101 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.snapshot.DownloadedSnapshot;
+import dev.quorate.change.snapshot.RestoreRequest;
+import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.format.datadir.DataDirectories;
+import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.datadir.UsablePart;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Turns what is usable of a damaged data directory into a snapshot. The directory is only read. A new member on the same host
+ * begins with its database, or with none, and etcd applies the undamaged entries that follow.
+ */
+record PartialSalvage(Node node, UsablePart part, HostRestoreTools tools) {
+
+    private static final String PEER = "http://127.0.0.1:2380";
+    private static final ShellScript APPEND =
+            new ShellScript("complete the log", "truncate -s \"$2\" -- \"$1\" && cat -- \"$3\" >>\"$1\"");
+
+    /** @throws OperatorException if etcd does not apply all entries */
+    VerifiedSnapshot saveTo(Path file) throws InterruptedException {
+        Host host = node.host();
+        if (!part.usesLog()) {
+            return DownloadedSnapshot.save(host, database(node.data()), file, _ -> {});
+        }
+        Path directory = DataSalvage.workDirectory(node);
+        host.run(DataSalvage.COPY.changes("", "", directory)).orThrow();
+        begin(directory);
+        long last = append(directory, file.resolveSibling(file.getFileName() + ".entries"));
+        DataSalvage.applyLog(node, directory);
+        VerifiedSnapshot snapshot = DownloadedSnapshot.save(
+                host,
+                database(directory.resolve("data").resolve("member")),
+                file,
+                saved -> DataSalvage.requireAll(node, saved, last));
+        host.files().delete(directory);
+        return snapshot;
+    }
+
+    private static Path database(Path member) {
+        return member.resolve("snap").resolve("db");
+    }
+
+    /** Makes the data directory of the new member. */
+    private void begin(Path directory) throws InterruptedException {
+        if (!part.usesDatabase()) {
+            DataSalvage.applyLog(node, directory);
+            return;
+        }
+        tools.on(node, directory)
+                .restore(
+                        node.host(),
+                        new RestoreRequest(
+                                database(node.data()),
+                                new RestoreRequest.Directories(directory.resolve("data"), Optional.empty()),
+                                new RestoreRequest.Member("survivor", PEER, "survivor=" + PEER, "survivor"),
+                                true,
+                                new RestoreRequest.Tuning(0, 0)));
+    }
+
+    /** Adds the entries to its log by way of the file {@code local}, and returns the index of the last. */
+    private long append(Path directory, Path local) throws InterruptedException {
+        Host host = node.host();
+        MemberLog onto = DataDirectories.on(host)
+                .read(directory.resolve("data"))
+                .orElseThrow()
+                .log();
+        Path uploaded = directory.resolve("entries");
+        try {
+            long last = write(onto, local);
+            host.files().uploadTemporary(local, uploaded); // each record has a checksum
+            host.run(APPEND.changes(onto.end().file(), onto.end().position(), uploaded)
+                            .within(DataSalvage.LIMIT))
+                    .orThrow();
+            Files.delete(local);
+            return last;
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(local, e);
+        }
+    }
+
+    private long write(MemberLog onto, Path local) throws IOException, InterruptedException {
+        PrivateFiles.createFolder(local.toAbsolutePath().resolveSibling(""));
+        Files.deleteIfExists(local);
+        try (OutputStream out = new BufferedOutputStream(Channels.newOutputStream(PrivateFiles.open(local)))) {
+            return DataDirectories.on(node.host()).transfer(node.logDirectory(), part, onto, out);
+        }
+    }
+}

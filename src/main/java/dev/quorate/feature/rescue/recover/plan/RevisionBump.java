@@ -1,0 +1,68 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.snapshot.RestoreTool;
+import dev.quorate.format.datadir.DataDirectories;
+import java.util.Optional;
+
+/**
+ * How far a recovery raises the revision. A watcher that has seen a higher revision than the new cluster's gets neither events
+ * nor an error, so the amount is added to the highest revision that the old cluster is known to have had.
+ *
+ * @param amount 0 for no bump
+ * @param highest that revision
+ * @param version of etcd on the members
+ */
+record RevisionBump(long amount, long highest, EtcdVersion version) {
+
+    /** The highest revision in the databases of the members and on record. What cannot be read does not stop a recovery. */
+    static long highestIn(OperationContext context) {
+        long highest =
+                RevisionRecord.of(context.home()).map(RevisionRecord::revision).orElse(0L);
+        for (Node node : OperationContext.nodes(context.reached())) {
+            highest = Math.max(highest, revisionOf(node));
+        }
+        return highest;
+    }
+
+    private static long revisionOf(Node node) {
+        try {
+            return DataDirectories.on(node.host()).revision(node.dataDirectory());
+        } catch (OperatorException _) {
+            return 0;
+        } catch (InterruptedException e) {
+            throw new OperatorException(Failure.INTERRUPTION, e);
+        }
+    }
+
+    private boolean isMade() {
+        return amount > 0 && RestoreTool.bumps(version);
+    }
+
+    /** The revision of the new cluster, if its data ends at {@code newest}. It leaves room for later revisions. */
+    long raised(long newest) {
+        long base = Math.max(newest, highest);
+        return isMade() ? base + Math.min(amount, (Long.MAX_VALUE - base) / 2) : newest;
+    }
+
+    /** For the plan, which must not change with every write. */
+    String text() {
+        return isMade()
+                ? "with a revision %d above the highest known".formatted(amount)
+                : "without raising the revision";
+    }
+
+    Optional<String> warning() {
+        String reason = amount == 0
+                ? "the revision is not raised"
+                : "etcd %s cannot raise the revision (3.4.27 and 3.5.10 can)".formatted(version);
+        return isMade()
+                ? Optional.empty()
+                : Optional.of(reason + ", so it may go down: restart all clients that watch, or they miss writes");
+    }
+}

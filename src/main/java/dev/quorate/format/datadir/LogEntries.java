@@ -1,0 +1,78 @@
+package dev.quorate.format.datadir;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Which entries a write-ahead log has. A term and an index identify an entry: one that a later leader has replaced is still in
+ * the files, but not here.
+ *
+ * @param runs in the order of their indexes
+ */
+public record LogEntries(List<Run> runs) {
+
+    public LogEntries {
+        runs = List.copyOf(runs);
+    }
+
+    /** The entries of one term from index {@code first} to {@code last}. */
+    public record Run(long term, long first, long last) {}
+
+    boolean has(LogPosition entry) {
+        return runs.stream()
+                .anyMatch(run ->
+                        run.term() == entry.term() && run.first() <= entry.index() && entry.index() <= run.last());
+    }
+
+    /** The last of the entries that follow {@code index} without a gap; empty if the next one is missing. */
+    Optional<LogPosition> endAfter(long index) {
+        Optional<LogPosition> end = Optional.empty();
+        long next = index + 1;
+        for (Run run : runs) {
+            if (run.first() <= next && next <= run.last()) {
+                end = Optional.of(new LogPosition(run.term(), run.last()));
+                next = run.last() + 1;
+            }
+        }
+        return end;
+    }
+
+    /** Takes the records in the order in which they were written. */
+    static final class Builder {
+
+        private final List<Run> runs = new ArrayList<>();
+
+        void entry(LogPosition entry) {
+            long index = entry.index();
+            while (!runs.isEmpty() && runs.getLast().first() >= index) {
+                runs.removeLast();
+            }
+            if (runs.isEmpty() || runs.getLast().last() < index - 1) {
+                runs.add(new Run(entry.term(), index, index));
+                return;
+            }
+            Run before = runs.removeLast();
+            if (before.term() == entry.term()) {
+                runs.add(new Run(before.term(), before.first(), index));
+            } else {
+                runs.add(new Run(before.term(), before.first(), index - 1));
+                runs.add(new Run(entry.term(), index, index));
+            }
+        }
+
+        /** Raft drops a log that contradicts the leader's snapshot. */
+        void snapshot(LogPosition snapshot) {
+            if (runs.stream()
+                    .anyMatch(run -> run.term() != snapshot.term()
+                            && run.first() <= snapshot.index()
+                            && snapshot.index() <= run.last())) {
+                runs.clear();
+            }
+        }
+
+        LogEntries build() {
+            return new LogEntries(runs);
+        }
+    }
+}

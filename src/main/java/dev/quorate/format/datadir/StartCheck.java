@@ -1,0 +1,77 @@
+package dev.quorate.format.datadir;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.format.bolt.DamagedException;
+import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Judges the log, the raft snapshots and the database of a member separately, as etcd does at its start. */
+record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
+
+    /** Since this version, etcd takes its raft snapshot from the log, and does not read the {@code .snap} files. */
+    private static final EtcdVersion WITHOUT_SNAPSHOT_FILES = new EtcdVersion(3, 7, 0);
+
+    /**
+     * Empty if there is neither a log nor a database that was ever used.
+     *
+     * @param largest all pages are checked if the database has at most this many bytes, or if the log is of no use
+     */
+    Optional<DataDirectory> run(long largest) throws IOException, InterruptedException {
+        LogReader reader = LogReader.readAll(files, logDirectory, LogReader.Listener.NONE);
+        MemberLog log = reader.log();
+        Optional<String> damage = log.exists()
+                ? log.damage().map(what -> "the write-ahead log file " + what)
+                : Optional.of("the write-ahead log is missing from " + logDirectory);
+        Optional<MemberDatabase> database = Optional.empty();
+        try {
+            MemberDatabase found = database(false);
+            damage = damage.isPresent() ? damage : mismatch(reader, found);
+            database = Optional.of(damage.isPresent() || found.size() <= largest ? database(true) : found);
+        } catch (DamagedException e) {
+            damage = both(damage, "the database " + e.what());
+        } catch (NoSuchFileException _) {
+            damage = both(damage, "the database is missing");
+        }
+        Optional<UsablePart> part = damage.isEmpty() ? Optional.empty() : UsablePart.of(database, reader.contents());
+        return log.exists() || part.isPresent()
+                ? Optional.of(new DataDirectory(log, database, damage, part))
+                : Optional.empty();
+    }
+
+    private static Optional<String> both(Optional<String> first, String second) {
+        return Optional.of(first.map(text -> text + ", and ").orElse("") + second);
+    }
+
+    private MemberDatabase database(boolean allPages) throws IOException, InterruptedException, DamagedException {
+        try (SeekableByteChannel channel = files.open(snap.resolve("db"))) {
+            return allPages ? DatabaseReader.check(channel) : DatabaseReader.read(channel);
+        }
+    }
+
+    private Optional<String> mismatch(LogReader reader, MemberDatabase database)
+            throws IOException, InterruptedException {
+        MemberLog log = reader.log();
+        long applied = database.cluster().consistentIndex();
+        long last = log.last().index();
+        if (applied > last) {
+            return Optional.of("the log ends at index %d, but the database at %d".formatted(last, applied));
+        }
+        RaftSnapshots snapshots = RaftSnapshots.undamaged(files, snap);
+        long start = database.storageVersion()
+                        .filter(version -> version.atLeast(WITHOUT_SNAPSHOT_FILES))
+                        .isPresent()
+                ? reader.contents().snapshot().index()
+                : snapshots.newestIndex(log.commitIndex());
+        long reached = reader.contents()
+                .entries()
+                .endAfter(start)
+                .map(LogPosition::index)
+                .orElse(start);
+        return reached < last
+                ? Optional.of("the log lacks entry %d, and no undamaged raft snapshot has it".formatted(reached + 1))
+                : snapshots.mismatch(log, database);
+    }
+}

@@ -1,0 +1,57 @@
+package dev.quorate.format.datadir;
+
+import dev.quorate.format.store.StoredCluster;
+import java.util.Optional;
+
+/**
+ * What can be saved of a data directory that etcd cannot start with: its database, the entries of its log that follow the
+ * database, or both.
+ *
+ * @param applied the index of the last entry in the database; 0 if the database is not used, and the log has all entries from
+ *     the first
+ * @param last the last entry that is kept. Its term is 0 if only a database of etcd 3.4 is left
+ */
+public record UsablePart(long applied, LogPosition last, LogEntries entries) {
+
+    /**
+     * Empty if nothing can be saved.
+     *
+     * @param database empty unless it is undamaged
+     */
+    static Optional<UsablePart> of(Optional<MemberDatabase> database, LogContents log) {
+        LogEntries entries = log.entries();
+        Optional<UsablePart> fromDatabase = database.map(MemberDatabase::cluster)
+                .filter(stored -> stored.consistentIndex() > 0)
+                .map(stored -> new UsablePart(
+                        stored.consistentIndex(),
+                        entries.endAfter(stored.consistentIndex()).orElseGet(() -> end(stored, log)),
+                        entries));
+        return fromDatabase.or(
+                () -> entries.endAfter(0).filter(_ -> !log.isRestored()).map(last -> new UsablePart(0, last, entries)));
+    }
+
+    /** Before 3.5, the database does not have the term. */
+    private static LogPosition end(StoredCluster stored, LogContents log) {
+        long term = log.entries().runs().stream()
+                .filter(run -> run.first() <= stored.consistentIndex())
+                .mapToLong(LogEntries.Run::term)
+                .reduce(stored.term(), Math::max);
+        return new LogPosition(term, stored.consistentIndex());
+    }
+
+    public boolean usesDatabase() {
+        return applied > 0;
+    }
+
+    public boolean usesLog() {
+        return last.index() > applied;
+    }
+
+    /** {@code its database and its log up to index 812}. */
+    public String text() {
+        if (!usesDatabase()) {
+            return "its log up to index " + last.index();
+        }
+        return usesLog() ? "its database and its log up to index " + last.index() : "its database";
+    }
+}

@@ -1,0 +1,136 @@
+package dev.quorate.feature.rescue.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.IndependentClient;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The files of a cluster of one member are damaged, and what {@code recover} says to type keeps every key. */
+@Timeout(300)
+class DamagedDataIT {
+
+    @TempDir
+    private Path home;
+
+    private LocalCluster cluster;
+    private final List<String> keys = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void keepsAllKeys() throws Exception {
+        rescueFromLogAndDatabase(EtcdBinaries.V3_5);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_6, EtcdBinaries.V3_7})
+    void keepsAllKeysInOtherVersions(String version) throws Exception {
+        rescueFromLogAndDatabase(version);
+    }
+
+    private void rescueFromLogAndDatabase(String version) throws Exception {
+        start(version);
+        write("first");
+        cluster.close();
+        Files.write(member("snap/db"), new byte[20_000]);
+        followAdvice("with its log up to index");
+
+        write("second");
+        cluster.host("etcd1").services().stop("etcd");
+        Path older = Files.copy(member("snap/db"), home.resolve("older"));
+        run("cluster up --yes");
+        write("third");
+        cluster.close();
+        Files.copy(older, member("snap/db"), StandardCopyOption.REPLACE_EXISTING);
+        damageLogAt("second-3");
+        followAdvice("with its database and its log up to index");
+    }
+
+    @Test
+    void restoresACopyOfTheDatabaseWithoutLoweringTheRevision() throws Exception {
+        start(EtcdBinaries.V3_5);
+        write("first");
+        cluster.host("etcd1").services().stop("etcd");
+        Path copy = Files.copy(member("snap/db"), home.resolve("db"));
+        cluster.host("etcd1").files().delete(member("wal"));
+        assertThat(run("recover").output())
+                .contains("is mounted", "or: recover force-new-cluster")
+                .doesNotContain("data lost");
+        assertThat(run("recover force-new-cluster --yes").status()).isZero();
+        assertThat(cluster.missing(keys)).isEmpty();
+        long before = write("second");
+
+        Program.Result restored = run("recover restore " + copy + " --yes");
+
+        assertThat(restored.status()).as("%s", restored.error()).isZero();
+        assertThat(cluster.missing(keys)).hasSize(20).allMatch(key -> key.startsWith("second"));
+        assertThat(write("third")).isGreaterThan(before + 20);
+    }
+
+    private void start(String version) {
+        cluster = LocalCluster.of(home, 1).running(version);
+        cluster.up();
+        assertThat(run("cluster up lab --yes").status()).isZero();
+    }
+
+    /** Returns the last revision. */
+    private long write(String prefix) throws Exception {
+        long revision = 0;
+        try (var client = new IndependentClient(cluster.settings())) {
+            for (int i = 0; i < 20; i++) {
+                keys.add(prefix + "-" + i);
+                revision = client.put(keys.getLast(), "v".repeat(300)).getRevision();
+            }
+        }
+        return revision;
+    }
+
+    private Path member(String path) {
+        return cluster.host("etcd1").root().resolve("var/lib/etcd/member").resolve(path);
+    }
+
+    private void damageLogAt(String key) throws IOException {
+        try (var log = new RandomAccessFile(
+                member("wal/0000000000000000-0000000000000000.wal").toFile(), "rw")) {
+            byte[] start = new byte[1 << 20];
+            log.readFully(start);
+            log.seek(new String(start, StandardCharsets.ISO_8859_1).indexOf(key));
+            log.write('#');
+        }
+    }
+
+    private void followAdvice(String source) {
+        String said = run("recover").output();
+        assertThat(said).contains("no member can start", "do: recover force-new-cluster", source);
+
+        Program.Result repaired = run("recover force-new-cluster --yes; recover");
+
+        assertThat(repaired.output()).as("%s", repaired.error()).contains("lab: healthy");
+        assertThat(cluster.missing(keys)).isEmpty();
+    }
+
+    private Program.Result run(String lines) {
+        return new Program(home).findingEtcd().run("-c", lines);
+    }
+}
