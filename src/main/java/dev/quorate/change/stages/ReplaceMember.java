@@ -17,6 +17,7 @@ import dev.quorate.change.step.member.CheckRejoin;
 import dev.quorate.change.step.member.CheckRoomToJoin;
 import dev.quorate.change.step.member.ParkDataDirectory;
 import dev.quorate.change.step.member.RemoveMember;
+import dev.quorate.change.step.member.ReportAlarms;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckPreconditions;
@@ -73,7 +74,8 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
         }
         JoiningMember leaving = new JoiningMember(cluster.layout(old, State.NEW).node());
         Step check = new CheckRejoin(leaving, cluster.etcd(cluster.currentBut(member.name())));
-        return Stage.sequence(List.of(Stage.of(check)), stages);
+        Step alarms = new ReportAlarms(cluster.etcd(cluster.currentBut(member.name())));
+        return Stage.sequence(List.of(Stage.of(check)), stages, List.of(Stage.of(alarms)));
     }
 
     /**

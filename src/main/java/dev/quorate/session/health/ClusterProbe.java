@@ -143,15 +143,56 @@ public final class ClusterProbe {
     private ClusterState look(MemberList list) throws InterruptedException {
         Duration usual = spent();
         List<Reply<EndpointStatus>> replies = statuses(places(list.members()), usual);
-        List<MemberState> members = list.members().stream()
-                .sorted(BY_NAME)
-                .map(member -> state(member, list.header().clusterId(), replies))
-                .toList();
-        ClusterState seen = new ClusterState(list.header().clusterId(), members, Optional.empty());
+        boolean proxies = !list.members().isEmpty() && list.members().stream().allMatch(MemberState::isProxy);
+        List<MemberState> members = proxies
+                ? proxies(replies)
+                : list.members().stream()
+                        .sorted(BY_NAME)
+                        .map(member -> state(member, list.header().clusterId(), replies))
+                        .toList();
+        long clusterId = members.stream()
+                .flatMap(member -> member.status().stream())
+                .map(status -> status.header().clusterId())
+                .findFirst()
+                .orElse(list.header().clusterId());
+        ClusterState seen = new ClusterState(clusterId, members, Optional.empty(), strangers(clusterId, replies));
         if (seen.votes().present()) {
             return seen;
         }
-        return new ClusterState(seen.clusterId(), members, decides(members, usual));
+        return new ClusterState(clusterId, members, decides(members, usual), seen.strangers());
+    }
+
+    /** Only the session's endpoints count: an address that a member advertises, such as localhost, can mean another host here. */
+    private List<Endpoint> strangers(long clusterId, List<Reply<EndpointStatus>> replies) {
+        return replies.stream()
+                .filter(reply -> client.endpoints().contains(reply.endpoint()))
+                .filter(reply -> reply.value()
+                        .filter(status -> status.header().clusterId() != clusterId)
+                        .isPresent())
+                .map(Reply::endpoint)
+                .toList();
+    }
+
+    /** The session's endpoints that answer, else the first. A proxy passes a request for the status on to a member. */
+    private List<MemberState> proxies(List<Reply<EndpointStatus>> replies) {
+        List<Reply<EndpointStatus>> answers = replies.stream()
+                .filter(reply -> client.endpoints().contains(reply.endpoint())
+                        && reply.value().isPresent())
+                .toList();
+        return (answers.isEmpty() ? replies.subList(0, 1) : answers)
+                .stream()
+                        .map(reply -> new MemberState(
+                                new Member(
+                                        0,
+                                        reply.endpoint().authority(),
+                                        List.of(),
+                                        List.of(reply.endpoint().text()),
+                                        false),
+                                Optional.of(reply.endpoint()),
+                                reply.value(),
+                                reply.failure(),
+                                reply.took()))
+                        .toList();
     }
 
     private List<Reply<EndpointStatus>> statuses(List<Endpoint> places, Duration usual) throws InterruptedException {

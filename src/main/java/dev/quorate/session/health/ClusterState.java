@@ -1,6 +1,7 @@
 package dev.quorate.session.health;
 
 import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.failure.Failure;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,8 +21,10 @@ import java.util.stream.Stream;
  * @param clusterId unsigned
  * @param members sorted by name; members that have never started come last
  * @param decides whether a read that needs a quorum succeeded; empty if none was tried
+ * @param strangers the session's endpoints that answer for a cluster with another ID
  */
-public record ClusterState(long clusterId, List<MemberState> members, Optional<Boolean> decides)
+public record ClusterState(
+        long clusterId, List<MemberState> members, Optional<Boolean> decides, List<Endpoint> strangers)
         implements ProbeResult {
 
     /**
@@ -31,6 +35,30 @@ public record ClusterState(long clusterId, List<MemberState> members, Optional<B
 
     public ClusterState {
         members = List.copyOf(members);
+        strangers = List.copyOf(strangers);
+    }
+
+    public ClusterState(long clusterId, List<MemberState> members, Optional<Boolean> decides) {
+        this(clusterId, members, decides, List.of());
+    }
+
+    /** Says so if the endpoints belong to several clusters: clients then get different data, depending on the endpoint. */
+    public Optional<String> split() {
+        String others = strangers.stream().map(Endpoint::authority).collect(Collectors.joining(", "));
+        return strangers.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the endpoints belong to different clusters: %x is not the cluster at %s"
+                        .formatted(clusterId, others));
+    }
+
+    /** Whether {@link #members} are gRPC proxies, each with the status of a member behind it. */
+    public boolean behindProxy() {
+        return members.stream().anyMatch(member -> member.role() == Role.PROXY);
+    }
+
+    /** Whether the quorum proves that members serve which do not answer here. Nothing is known about any of those. */
+    public boolean partlyHidden() {
+        return quorum() && !votes().present();
     }
 
     /** The votes as far as they can be seen from here. */

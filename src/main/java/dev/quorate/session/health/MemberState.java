@@ -27,6 +27,11 @@ public record MemberState(
         return status.filter(answer -> answer.leader() != 0).isPresent();
     }
 
+    /** {@code etcd grpc-proxy} lists itself as the only member, without an ID. */
+    static boolean isProxy(Member listed) {
+        return listed.id() == 0;
+    }
+
     public boolean votes() {
         return !member.learner();
     }
@@ -41,6 +46,9 @@ public record MemberState(
     private Role role(EndpointStatus answer) {
         if (answer.leader() == 0) {
             return Role.LEADERLESS;
+        }
+        if (isProxy(member)) {
+            return Role.PROXY;
         }
         if (member.learner()) {
             return Role.LEARNER;

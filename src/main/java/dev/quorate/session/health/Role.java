@@ -7,6 +7,8 @@ public enum Role {
     LEARNER("learner"),
     /** It answers but knows no leader: it is cut off from the others, or there is no leader. */
     LEADERLESS("no leader"),
+    /** Not a member, but a gRPC proxy to one that knows a leader. */
+    PROXY("proxy"),
     /** It is in the member list but has never started. */
     UNSTARTED("not started"),
     UNREACHABLE("unreachable");

@@ -103,6 +103,9 @@ record MembersReport(
 
     @Override
     public void requireQuorum() {
+        if (state.split().isPresent()) {
+            throw OperatorException.of(ExitCode.ERROR, "the endpoints belong to different clusters", "run recover");
+        }
         if (!state.quorum()) {
             throw OperatorException.of(ExitCode.ERROR, "the cluster has no quorum");
         }

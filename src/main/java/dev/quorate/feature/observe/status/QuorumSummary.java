@@ -19,6 +19,14 @@ record QuorumSummary(String text, String next) {
 
     static QuorumSummary of(ClusterState state) {
         Quorum votes = state.votes();
+        if (state.split().isPresent()) {
+            return new QuorumSummary("SPLIT: " + state.split().get(), "stop your clients, then run recover");
+        }
+        if (state.behindProxy()) {
+            return new QuorumSummary(
+                    "quorum: the cluster has a leader; a gRPC proxy hides its members",
+                    state.alarms().isEmpty() ? "to see the members, name their own endpoints" : nextOfAlarms(state));
+        }
         if (votes.present()) {
             return new QuorumSummary("quorum: " + counted(votes) + "; " + room(votes), nextWithQuorum(state));
         }
@@ -55,7 +63,7 @@ record QuorumSummary(String text, String next) {
 
     private static String nextOfAlarms(ClusterState state) {
         if (state.alarms().stream().anyMatch(alarm -> alarm.type() == Alarm.Type.CORRUPT)) {
-            return "CORRUPT alarm: find the member that differs with endpoint hashkv --cluster, then replace it";
+            return "CORRUPT alarm, writes are refused: run recover";
         }
         return "NOSPACE alarm, writes are refused: run space recover";
     }

@@ -29,7 +29,8 @@ public final class StatusCommands implements CommandGroup {
                     It also shows the age of the last snapshot in the cluster's directory, and the snapshot schedule as \
                     doctor or snapshot schedule status last found it: status itself does not use SSH.
 
-                    The exit status is 0 if there is a quorum, 1 if there is none, 2 if no endpoint answers.\
+                    The exit status is 0 if there is a quorum, 1 if there is none or the endpoints belong to different \
+                        clusters, 2 if no endpoint answers.\
                     """)
                 .runs(this::show));
     }

@@ -174,7 +174,7 @@ enum TopColumn {
                 -ROLES.indexOf(role),
                 switch (role) {
                     case LEADER -> Emphasis.GOOD;
-                    case FOLLOWER, LEARNER -> Emphasis.NONE;
+                    case FOLLOWER, LEARNER, PROXY -> Emphasis.NONE;
                     case LEADERLESS, UNSTARTED, UNREACHABLE -> Emphasis.BAD;
                 });
     }

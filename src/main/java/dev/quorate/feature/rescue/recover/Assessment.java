@@ -17,11 +17,17 @@ record Assessment(ClusterEvidence evidence, ClusterCondition condition, List<Str
         advice = List.copyOf(advice);
     }
 
+    MemberCondition conditionOf(MemberEvidence member) {
+        return condition == ClusterCondition.SPLIT
+                ? Assessor.conditionInSplit(evidence, member)
+                : evidence.conditionOf(member);
+    }
+
     /** For the audit log: the condition, its reasons and the recommendation. */
     AuditEvent event() {
-        Stream<String> members = evidence.members(each -> each != MemberCondition.SERVES).stream()
-                .map(member ->
-                        member.name() + ": " + evidence.conditionOf(member).text());
+        Stream<String> members = evidence.members().stream()
+                .filter(member -> conditionOf(member) != MemberCondition.SERVES)
+                .map(member -> member.name() + ": " + conditionOf(member).text());
         Stream<String> recommended = advice.stream()
                 .limit(1)
                 .map(first -> "recommended: "

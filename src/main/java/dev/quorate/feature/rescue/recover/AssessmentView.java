@@ -49,7 +49,7 @@ record AssessmentView(Assessment assessment) implements View {
     private Tree member(MemberEvidence member) {
         Tree.Builder fields = Tree.fields()
                 .put("name", member.name())
-                .put("condition", evidence().conditionOf(member).word());
+                .put("condition", assessment.conditionOf(member).word());
         member.host().ifPresent(host -> fields.put("process", process(host)).put("free_disk", host.free()));
         member.data()
                 .ifPresent(data -> fields.put("member_id", Long.toHexString(data.memberId()))
@@ -92,7 +92,7 @@ record AssessmentView(Assessment assessment) implements View {
     private List<String> row(MemberEvidence member) {
         return List.of(
                 member.name(),
-                evidence().conditionOf(member).text(),
+                assessment.conditionOf(member).text(),
                 member.host().map(AssessmentView::process).orElse(""),
                 revision(member),
                 member.data().map(data -> Long.toString(data.lastTerm())).orElse(""),

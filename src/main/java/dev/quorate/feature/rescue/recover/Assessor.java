@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Judges the evidence. What keeps the other members from working together comes first: two clusters, a refused user, expired
@@ -21,6 +22,9 @@ final class Assessor {
             .thenComparingInt(side -> names(side).size())
             .thenComparingLong(Assessor::revision)
             .reversed();
+
+    /** Half of what a recovery adds to the revision by default: the old cluster may have taken writes since. */
+    private static final long RAISED = 500_000_000;
 
     private final ClusterEvidence evidence;
     private final MemberAdvice members;
@@ -47,6 +51,19 @@ final class Assessor {
         return new Assessment(found.evidence(), found.condition(), found.reasons(), advice);
     }
 
+    /** In a split cluster, the member list may be that of the side that is given up. */
+    static MemberCondition conditionInSplit(ClusterEvidence evidence, MemberEvidence member) {
+        List<List<Identity>> sides = new Assessor(evidence).sides();
+        if (sides.stream().skip(1).anyMatch(side -> names(side).contains(member.name()))) {
+            return MemberCondition.FOREIGN;
+        }
+        return sides.getFirst().stream()
+                .filter(kept -> kept.member().equals(member.name()))
+                .map(kept -> kept.leader() == 0 ? MemberCondition.NO_LEADER : MemberCondition.SERVES)
+                .findFirst()
+                .orElseGet(() -> evidence.conditionOf(member));
+    }
+
     private Assessment assess() {
         return split().or(this::lockedOut)
                 .or(this::expired)
@@ -60,9 +77,14 @@ final class Assessor {
         if (sides.size() < 2) {
             return Optional.empty();
         }
-        List<String> reasons = sides.stream()
-                .map(side -> "cluster %x: %s, revision %d"
-                        .formatted(side.getFirst().clusterId(), String.join(", ", names(side)), revision(side)))
+        List<String> reasons = Stream.concat(
+                        sides.stream()
+                                .map(side -> "cluster %x: %s, revision %d"
+                                        .formatted(
+                                                side.getFirst().clusterId(),
+                                                String.join(", ", names(side)),
+                                                revision(side))),
+                        sides.stream().skip(1).map(this::saveFirst))
                 .toList();
         List<Advice> advice = sides.stream()
                 .skip(1)
@@ -70,6 +92,22 @@ final class Assessor {
                 .map(members::rebuild)
                 .toList();
         return Optional.of(new Assessment(evidence, ClusterCondition.SPLIT, reasons, withFullest(sides, advice)));
+    }
+
+    /** Writes that clients sent to the wrong side are easier to compare and copy from a snapshot than from a data directory. */
+    private String saveFirst(List<Identity> side) {
+        Identity fullest =
+                side.stream().max(Comparator.comparingLong(Identity::revision)).orElseThrow();
+        EndpointEvidence at = evidence.endpoints().stream()
+                .filter(endpoint -> endpoint.cluster().equals(Optional.of(fullest)))
+                .findFirst()
+                .orElseThrow();
+        return "first save what only %s may have: snapshot save stray-%x.db --endpoints %s"
+                        .formatted(
+                                String.join(", ", names(side)),
+                                fullest.clusterId(),
+                                at.endpoint().text())
+                + (evidence.unknown().isPresent() ? "" : " --context " + evidence.cluster());
     }
 
     /** The side that is usually kept may have started empty. Then the other side's data comes first. */
@@ -103,7 +141,22 @@ final class Assessor {
                     .findFirst()
                     .ifPresentOrElse(side -> side.add(member), () -> sides.add(new ArrayList<>(List.of(member))));
         }
-        return sides.stream().sorted(KEPT_FIRST).toList();
+        return sides.stream()
+                .sorted(Comparator.comparing((List<Identity> side) -> !isRecovered(side, sides))
+                        .thenComparing(KEPT_FIRST))
+                .toList();
+    }
+
+    /**
+     * Whether {@code side} has replaced the others in a recovery, however many members they have. The record of that is on one
+     * machine only, but every operator can see the raised revision.
+     */
+    private boolean isRecovered(List<Identity> side, List<List<Identity>> all) {
+        return hasQuorum(side)
+                && all.stream()
+                        .filter(other -> !other.equals(side))
+                        .allMatch(other -> evidence.history().outsiders().containsAll(names(other))
+                                || revision(side) - revision(other) > RAISED);
     }
 
     private static boolean hasQuorum(List<Identity> side) {

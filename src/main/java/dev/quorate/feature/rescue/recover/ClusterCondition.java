@@ -7,6 +7,8 @@ import java.util.Optional;
 enum ClusterCondition {
     HEALTHY("healthy", ""),
     DEGRADED("degraded: the cluster serves, but not every member does", "member-stopped"),
+    PARTLY_HIDDEN("unknown: the cluster serves, but not every member can be seen from here", ""),
+    SERVES_ON_FULL_DISK("the cluster serves, but the disk of a member is full", "disk-full"),
     NO_SPACE("out of space: writes are refused", "no-space"),
     DISK_FULL("no quorum: the disk of a member is full", "disk-full"),
     CORRUPT("a member has damaged data", "corrupt-member"),
@@ -17,6 +19,7 @@ enum ClusterCondition {
     MIXED_VERSIONS("members run different versions: an upgrade or downgrade is unfinished", "upgrade-stopped"),
     SLOW_DISK("the disk of the leader is slow", "slow-disk"),
     MISCONFIGURED("no quorum: members cannot start with their configuration", "wrong-configuration"),
+    MOVED("no quorum: too many members have new addresses", "addresses-changed"),
     LEADERLESS("no quorum: the members run, but elect no leader", "network-split"),
     STOPPED("no quorum, but starting the members is enough", "quorum-lost"),
     NO_QUORUM("no quorum: too few members answer", "quorum-lost"),

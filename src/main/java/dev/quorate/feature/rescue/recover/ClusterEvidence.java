@@ -8,7 +8,6 @@ import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.SizeLog;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +29,6 @@ import java.util.stream.Stream;
  * @param seen the last revision that this console has seen of it
  * @param highest the highest revision that it is known to have had with its present data
  * @param snapshot the newest undamaged one here; searched for only without a quorum, or if the revision has fallen
- * @param since when it got its present data; the revision of an older snapshot cannot be compared with its own
  * @param serving collected only if all members serve
  * @param unknown empty if it has a cluster file
  */
@@ -48,7 +46,7 @@ record ClusterEvidence(
         Optional<SizeLog.Entry> seen,
         Optional<RevisionRecord> highest,
         Optional<LastSnapshot> snapshot,
-        Instant since,
+        ClusterHistory history,
         ServingEvidence serving,
         Optional<UnknownCluster> unknown,
         Optional<UnfinishedRecovery> recovery) {
@@ -156,6 +154,6 @@ record ClusterEvidence(
     /** The snapshot, if it has writes that {@code data} lacks. */
     Optional<LastSnapshot> snapshotAfter(DataDirectory data) {
         return snapshot.filter(
-                last -> last.revision() > data.highestRevision() && last.saved().isAfter(since));
+                last -> last.revision() > data.highestRevision() && last.saved().isAfter(history.since()));
     }
 }

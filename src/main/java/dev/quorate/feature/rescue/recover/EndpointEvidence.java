@@ -40,7 +40,14 @@ record EndpointEvidence(Endpoint endpoint, Optional<Identity> cluster, List<Expi
             return clusterId == other.clusterId
                     && (leader == 0
                             || other.leader == 0
+                            || isProxy()
+                            || other.isProxy()
                             || (members.contains(other.leader) && other.members.contains(leader)));
+        }
+
+        /** A gRPC proxy lists only itself, without an ID. */
+        private boolean isProxy() {
+            return members.contains(0L);
         }
     }
 
@@ -60,7 +67,7 @@ record EndpointEvidence(Endpoint endpoint, Optional<Identity> cluster, List<Expi
                     .findFirst()
                     .orElse(endpoint.authority());
             return Optional.of(new Identity(
-                    list.header().clusterId(),
+                    status.header().clusterId(),
                     name,
                     list.members().stream().map(Member::id).collect(Collectors.toSet()),
                     status.leader(),

@@ -105,7 +105,7 @@ final class EvidenceCollector {
     ClusterEvidence of(AssessedCluster assessed) throws InterruptedException {
         if (assessed.known().isEmpty()) {
             Endpoints endpoints = endpoints(assessed);
-            return evidence(assessed, endpoints, unhosted(endpoints), Optional.empty());
+            return evidence(assessed, endpoints, unhosted(endpoints), Optional.empty(), ClusterHistory.NONE);
         }
         KnownCluster cluster = assessed.known().get();
         try (Hosts open = hosts.open(cluster.spec())) {
@@ -146,7 +146,12 @@ final class EvidenceCollector {
                         .toList();
                 List<MemberEvidence> all = Stream.concat(members.stream(), others(endpoints, layouts))
                         .toList();
-                return evidence(assessed, endpoints, all, UnfinishedRecovery.of(cluster, answering, clock));
+                return evidence(
+                        assessed,
+                        endpoints,
+                        all,
+                        UnfinishedRecovery.of(cluster, answering, clock),
+                        ClusterHistory.of(cluster, layouts));
             }
         }
     }
@@ -232,7 +237,8 @@ final class EvidenceCollector {
             AssessedCluster assessed,
             Endpoints endpoints,
             List<MemberEvidence> members,
-            Optional<UnfinishedRecovery> recovery) {
+            Optional<UnfinishedRecovery> recovery,
+            ClusterHistory history) {
         Optional<Long> clusterId = endpoints
                 .state()
                 .map(ClusterState::clusterId)
@@ -266,10 +272,7 @@ final class EvidenceCollector {
                                 || highest.filter(earlier -> OlderData.hasFallen(endpoints.state(), earlier))
                                         .isPresent())
                         .flatMap(known -> snapshots.apply(known.spec().name())),
-                assessed.known()
-                        .flatMap(known -> RevisionRecord.of(known.home()))
-                        .map(RevisionRecord::time)
-                        .orElse(Instant.MIN),
+                history,
                 endpoints.serving(),
                 assessed.unknown(),
                 recovery);

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Judges a cluster without a quorum: whether it comes back by itself, from what is left, or only from a snapshot. */
@@ -31,7 +32,7 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
             return unanswered();
         }
         if (atBest.present()) {
-            return startable();
+            return moved(atBest).orElseGet(this::startable);
         }
         if (!are(MemberCondition.UNREADABLE).isEmpty()) {
             return unreadable(are(MemberCondition.UNREADABLE));
@@ -119,10 +120,25 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
                         new Advice("host logs --explain" + evidence.context(), "shows what they complain about")));
     }
 
+    /** A member's address is changed through a quorum, which the members that kept theirs must have. */
+    private Optional<Assessment> moved(Quorum atBest) {
+        Set<String> moved = evidence.history().moved();
+        long staying = evidence.members(MemberCondition::canVote).stream()
+                .filter(member -> member.votes() && !moved.contains(member.name()))
+                .count();
+        return evidence.survivor()
+                .filter(_ -> staying < atBest.needed() && !moved.isEmpty())
+                .map(best -> assessment(
+                        ClusterCondition.MOVED,
+                        List.of(new Advice(
+                                rebuilding().continueFrom(best.name()).command(),
+                                "makes a new cluster at the new addresses from %s, which has the most data; %s"
+                                        .formatted(best.name(), Advice.NOTHING_LOST)))));
+    }
+
     private Assessment startable() {
-        List<MemberEvidence> full = evidence.members().stream()
-                .filter(member -> member.host().filter(HostEvidence::diskFull).isPresent())
-                .toList();
+        List<MemberEvidence> full =
+                evidence.members().stream().filter(MemberEvidence::diskFull).toList();
         if (!full.isEmpty()) {
             return assessment(
                     ClusterCondition.DISK_FULL,

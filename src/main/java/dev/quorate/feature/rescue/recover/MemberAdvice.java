@@ -64,6 +64,10 @@ record MemberAdvice(ClusterEvidence evidence) {
 
     /** What the log says to do, if the member ended by itself and its last words are known. */
     private Advice start(MemberEvidence member) {
+        if (member.diskFull()) {
+            return new Advice(
+                    "", "make room on the host of %s, then %s; %s".formatted(member.name(), up(), Advice.NOTHING_LOST));
+        }
         return member.known()
                 .map(line -> known(member.name(), line))
                 .or(() -> repairOwner(member))

@@ -109,4 +109,8 @@ record MemberEvidence(
     boolean lacksLog() {
         return data().filter(data -> !data.log().exists()).isPresent();
     }
+
+    boolean diskFull() {
+        return host.filter(HostEvidence::diskFull).isPresent();
+    }
 }

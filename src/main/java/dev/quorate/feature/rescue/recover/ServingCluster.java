@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +28,9 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
                 .assess()
                 .or(this::corrupt)
                 .or(this::full)
+                .or(this::partlyHidden)
                 .or(this::degraded)
+                .or(this::fullDisk)
                 .or(this::mixedVersions)
                 .or(this::slowLeader)
                 .orElseGet(this::healthy);
@@ -90,6 +93,34 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
         return raised(Alarm.Type.NOSPACE)
                 ? found(ClusterCondition.NO_SPACE, List.of(), List.of(advice))
                 : Optional.empty();
+    }
+
+    /** What cannot be seen is not repaired, unless its host shows that it is down. */
+    private Optional<Assessment> partlyHidden() {
+        Set<MemberCondition> unseen = Set.of(MemberCondition.SILENT, MemberCondition.HOST_SILENT, MemberCondition.RUNS);
+        List<MemberEvidence> others = evidence.members(condition -> condition != MemberCondition.SERVES);
+        if (!state.partlyHidden() || !others.equals(evidence.members(unseen::contains))) {
+            return Optional.empty();
+        }
+        return found(
+                ClusterCondition.PARTLY_HIDDEN,
+                List.of("a read that needs a quorum has succeeded"),
+                List.of(new Advice(
+                        "",
+                        "to check " + MemberEvidence.names(others)
+                                + ", name endpoints of them that can be reached from here")));
+    }
+
+    private Optional<Assessment> fullDisk() {
+        List<MemberEvidence> full =
+                evidence.members().stream().filter(MemberEvidence::diskFull).toList();
+        Advice room = new Advice(
+                "",
+                "make room on the hosts of %s: etcd ends when it cannot begin the next file of its log"
+                        .formatted(MemberEvidence.names(full)));
+        return full.isEmpty()
+                ? Optional.empty()
+                : found(ClusterCondition.SERVES_ON_FULL_DISK, List.of(), List.of(room));
     }
 
     private Optional<Assessment> degraded() {
@@ -205,9 +236,14 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
 
     private Assessment healthy() {
         MassDeletion.Search deletion = evidence.serving().deletion();
+        Stream<String> proxy = state.behindProxy()
+                ? Stream.of("a gRPC proxy hides the members: to check them, name their own endpoints")
+                : Stream.empty();
         return assessment(
                 ClusterCondition.HEALTHY,
-                Stream.concat(deletion.lines(), slowDisks()).toList(),
+                Stream.of(deletion.lines(), slowDisks(), proxy)
+                        .flatMap(each -> each)
+                        .toList(),
                 deletion.found().map(found -> found.undo(evidence.context())).stream()
                         .toList());
     }

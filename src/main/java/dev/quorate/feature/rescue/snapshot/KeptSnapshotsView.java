@@ -1,14 +1,18 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.snapshot.KeptSnapshot;
+import dev.quorate.change.snapshot.LocalStorage;
 import dev.quorate.change.snapshot.SnapshotManifest;
 import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +32,7 @@ record KeptSnapshotsView(SnapshotStorage storage, List<KeptSnapshot> snapshots) 
                 .put("file", storage.location(snapshot.name()))
                 .put("saved", snapshot.saved().toString())
                 .put("size", snapshot.size());
+        revision(snapshot).ifPresent(revision -> fields.put("revision", revision));
         snapshot.manifest().ifPresent(manifest -> fields.put("manifest", manifest.tree()));
         return fields.build();
     }
@@ -39,20 +44,29 @@ record KeptSnapshotsView(SnapshotStorage storage, List<KeptSnapshot> snapshots) 
 
     @Override
     public Table table() {
-        return Table.leftAligned(
-                        COLUMNS, snapshots.stream().map(KeptSnapshotsView::row).toList())
+        return Table.leftAligned(COLUMNS, snapshots.stream().map(this::row).toList())
                 .withExpendable(List.of("remarks", "member", "cluster"));
     }
 
-    private static List<String> row(KeptSnapshot snapshot) {
+    /** Those that are saved before a change have no manifest. On this machine, a few pages of the file tell. */
+    private Optional<Long> revision(KeptSnapshot snapshot) {
+        if (snapshot.manifest().isPresent() || !(storage instanceof LocalStorage)) {
+            return snapshot.manifest().map(SnapshotManifest::revision);
+        }
+        try {
+            return Optional.of(new SnapshotFile(snapshot.file()).newestRevision());
+        } catch (OperatorException _) {
+            return Optional.empty(); // damaged, or just deleted
+        }
+    }
+
+    private List<String> row(KeptSnapshot snapshot) {
         return List.of(
                 snapshot.name(),
                 snapshot.saved().toString(),
                 snapshot.cluster(),
                 snapshot.manifest().map(SnapshotManifest::member).orElse(""),
-                snapshot.manifest()
-                        .map(manifest -> Long.toString(manifest.revision()))
-                        .orElse(""),
+                revision(snapshot).map(String::valueOf).orElse(""),
                 ByteSize.text(snapshot.size()),
                 snapshot.manifest().map(KeptSnapshotsView::remarks).orElse("no manifest"));
     }

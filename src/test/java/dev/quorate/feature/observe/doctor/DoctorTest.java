@@ -17,6 +17,7 @@ import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.HostReading;
 import dev.quorate.feature.observe.doctor.reading.HostReadings;
 import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.LeaseCount;
@@ -279,13 +280,45 @@ class DoctorTest {
                         "warning etcd1: snapshot schedule: the newest snapshot is 5h old");
     }
 
-    /** As severity, place and message; remedies are for people. */
-    private List<String> findings() {
+    @Test
+    void advisesNoChangeOfMembersWithoutAQuorum() {
+        members.subList(1, 3).clear();
+        members.add(MemberReadings.of(new MemberState(
+                new Member(9, "", List.of("https://b:2380"), List.of(), false),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Duration.ZERO)));
+        members.add(silent(3));
+
+        assertThat(examined(Optional.empty()))
+                .hasSize(3)
+                .extracting(Finding::remedy)
+                .allMatch(remedy -> remedy.contains("recover") && !remedy.contains("member "));
+    }
+
+    @Test
+    void callsMembersThatCannotBeSeenUnknownIfTheClusterDecides() {
+        members.set(1, silent(2));
+        members.set(2, silent(3));
+
+        assertThat(examined(Optional.of(true)))
+                .hasSize(2)
+                .allMatch(finding -> finding.message().startsWith("it may serve"));
+    }
+
+    private List<Finding> examined(Optional<Boolean> decides) {
         ClusterState state = new ClusterState(
-                CLUSTER, members.stream().map(MemberReadings::state).toList(), Optional.empty());
+                CLUSTER, members.stream().map(MemberReadings::state).toList(), decides);
         return DoctorChecks.all()
                 .findings(new ExaminedCluster(state, members, Optional.of(true), NOW, data, hosts, false))
                 .stream()
+                .toList();
+    }
+
+    /** As severity, place and message; remedies are for people. */
+    private List<String> findings() {
+        return examined(Optional.empty()).stream()
                 .peek(finding -> assertThat(finding.remedy()).isNotEmpty())
                 .map(finding -> finding.severity().word() + " "
                         + (finding.location().toString().isEmpty() ? "" : finding.location() + ": ")

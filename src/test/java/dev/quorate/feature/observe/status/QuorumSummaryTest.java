@@ -77,4 +77,12 @@ class QuorumSummaryTest {
     private static QuorumSummary verdict(FakeCluster cluster) throws InterruptedException {
         return QuorumSummary.of((ClusterState) ClusterProbe.look(cluster, Duration.ofSeconds(2)));
     }
+
+    @Test
+    void doesNotCountTheVotesOfAProxy() throws Exception {
+        QuorumSummary verdict =
+                verdict(new FakeCluster("proxy").member(0, "host", "elsewhere").answering("proxy", 2, 1, 9));
+
+        assertThat(verdict.text()).isEqualTo("quorum: the cluster has a leader; a gRPC proxy hides its members");
+    }
 }

@@ -49,7 +49,8 @@ final class BrokenCluster {
     private Optional<LastSnapshot> snapshot = Optional.empty();
     private Optional<RevisionRecord> highest = Optional.empty();
     private ServingEvidence serving = ServingEvidence.NONE;
-    private Instant since = Instant.MIN;
+    private ClusterHistory history = ClusterHistory.NONE;
+    private Optional<Boolean> decides = Optional.empty();
     private boolean hosts = true;
     private boolean created = true;
 
@@ -137,7 +138,30 @@ final class BrokenCluster {
     }
 
     BrokenCluster createdAt(Instant time) {
-        since = time;
+        return recorded(new ClusterHistory(time, Set.of(), Set.of()));
+    }
+
+    BrokenCluster recorded(ClusterHistory record) {
+        history = record;
+        return this;
+    }
+
+    /** A read that needs a quorum has succeeded. */
+    BrokenCluster deciding() {
+        decides = Optional.of(true);
+        return this;
+    }
+
+    BrokenCluster servingOnFullDisk() {
+        return add(Optional.of(status(1)), Optional.of(host(State.RUNNING, 0)), "", Optional.empty());
+    }
+
+    /** The only member of another cluster. */
+    BrokenCluster rescued(String member, long revision) {
+        endpoints.add(new EndpointEvidence(
+                new Endpoint(member + ":2379"),
+                Optional.of(new Identity(CLUSTER + 1, member, Set.of(7L), 7, revision)),
+                List.of()));
         return this;
     }
 
@@ -244,7 +268,7 @@ final class BrokenCluster {
                 members.stream().flatMap(member -> member.state().stream()).toList();
         Optional<ClusterState> state =
                 states.stream().anyMatch(each -> each.status().isPresent())
-                        ? Optional.of(new ClusterState(CLUSTER, states, Optional.empty()))
+                        ? Optional.of(new ClusterState(CLUSTER, states, decides))
                         : Optional.empty();
         return new ClusterEvidence(
                 "prod",
@@ -260,7 +284,7 @@ final class BrokenCluster {
                 seen,
                 highest,
                 snapshot,
-                since,
+                history,
                 serving,
                 hosts ? Optional.empty() : Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", "")),
                 Optional.empty());

@@ -3,6 +3,8 @@ package dev.quorate.feature.rescue.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.change.node.RunningCluster;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.IndependentClient;
@@ -12,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -86,6 +89,27 @@ class DamagedDataIT {
         assertThat(restored.status()).as("%s", restored.error()).isZero();
         assertThat(cluster.missing(keys)).hasSize(20).allMatch(key -> key.startsWith("second"));
         assertThat(write("third")).isGreaterThan(before + 20);
+    }
+
+    @Test
+    void salvagesDataWithTwoLearners() throws Exception {
+        start(EtcdBinaries.V3_6);
+        write("first");
+        Path configuration = cluster.host("etcd1").root().resolve("etc/etcd/etcd.conf.yml");
+        Files.writeString(configuration, "max-learners: 2\n", StandardOpenOption.APPEND);
+        cluster.host("etcd1").services().restart("etcd");
+        try (EtcdClient client = cluster.connect()) {
+            assertThat(cluster.etcd().patience().until(() -> RunningCluster.isLed(client)))
+                    .isTrue();
+        }
+        String add = "member add l%1$d --learner --peer-urls https://127.0.0.1:%1$d --yes;";
+        assertThat(run(add.formatted(1) + add.formatted(2) + "member list").output())
+                .contains("127.0.0.1:1", "127.0.0.1:2");
+
+        Program.Result rescued = run("recover force-new-cluster --from etcd1 --yes");
+
+        assertThat(rescued.status()).as("%s", rescued.error()).isZero();
+        assertThat(cluster.missing(keys)).isEmpty();
     }
 
     private void start(String version) {

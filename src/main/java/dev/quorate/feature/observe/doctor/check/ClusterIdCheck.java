@@ -9,6 +9,7 @@ final class ClusterIdCheck implements DoctorCheck {
 
     @Override
     public void check(ExaminedCluster cluster, Findings findings) {
+        cluster.state().split().ifPresent(split -> findings.blocker(split, "recover"));
         for (MemberReadings member : cluster.members()) {
             boolean other = member.status()
                     .map(status ->

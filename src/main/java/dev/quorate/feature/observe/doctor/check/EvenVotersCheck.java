@@ -9,7 +9,7 @@ final class EvenVotersCheck implements DoctorCheck {
     @Override
     public void check(ExaminedCluster cluster, Findings findings) {
         int voters = cluster.state().votes().voters();
-        if (voters > 1 && voters % 2 == 0) {
+        if (cluster.state().quorum() && !cluster.state().behindProxy() && voters > 1 && voters % 2 == 0) {
             findings.note(
                     voters + " voting members survive no more failures than " + (voters - 1),
                     "cluster grow or cluster shrink by one");

@@ -33,7 +33,7 @@ final class FailedRequestsCheck implements DoctorCheck {
             double all = handled(period, method, Set.of());
             double share = all < ENOUGH_CALLS ? 0 : handled(period, method, FAILURES) / all;
             String message = Math.round(share * 100) + " % of the calls of " + method + " fail";
-            String remedy = "host logs " + member + " says why";
+            String remedy = "host logs --hosts " + member + " says why";
             if (share > 0.05) {
                 findings.blocker(member, message, remedy);
             } else if (share > 0.01) {

@@ -11,7 +11,7 @@ final class LearnerCheck implements DoctorCheck {
     @Override
     public void check(ExaminedCluster cluster, Findings findings) {
         for (MemberState member : cluster.state().members()) {
-            if (member.role() == Role.LEARNER) {
+            if (member.role() == Role.LEARNER && cluster.state().quorum()) {
                 findings.warning(member.name(), "it is a learner: it has no vote", "member promote " + member.name());
             }
         }

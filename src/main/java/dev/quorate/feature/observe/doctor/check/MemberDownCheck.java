@@ -14,11 +14,25 @@ final class MemberDownCheck implements DoctorCheck {
         for (MemberState member : cluster.state().members()) {
             if (member.role() == Role.UNREACHABLE) {
                 String why = member.failure().map(Failure::what).orElse("it does not answer");
-                findings.warning(
-                        member.name(),
-                        why,
-                        "host logs " + member.name() + "; if its host is lost: member replace " + member.name());
+                if (cluster.state().partlyHidden()) {
+                    findings.note(
+                            member.name(),
+                            "it may serve, but cannot be seen from here: " + why,
+                            "to check it, name an endpoint of it that can be reached");
+                } else {
+                    findings.warning(
+                            member.name(),
+                            why,
+                            remedy(member.name(), cluster.state().quorum()));
+                }
             }
         }
+    }
+
+    /** No member can be replaced without a quorum. */
+    private static String remedy(String member, boolean quorum) {
+        return quorum
+                ? "host logs --hosts " + member + "; if its host is lost: member replace " + member + " --host ADDRESS"
+                : "recover";
     }
 }

@@ -19,6 +19,10 @@ final class MemberListCheck implements DoctorCheck {
      */
     @Override
     public void check(ExaminedCluster cluster, Findings findings) {
+        if (cluster.state().behindProxy()) {
+            findings.note("a gRPC proxy hides the members", "to check them, name their own endpoints");
+            return;
+        }
         Set<String> usual = names(
                 cluster.state().members().stream().map(MemberState::member).toList());
         for (MemberReadings member : cluster.members()) {

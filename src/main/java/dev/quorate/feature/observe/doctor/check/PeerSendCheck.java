@@ -26,7 +26,7 @@ final class PeerSendCheck implements DoctorCheck {
                 findings.warning(
                         member.name(),
                         "it cannot send to another member",
-                        "check the peer port and the peer certificates: host logs " + member.name());
+                        "check the peer port and the peer certificates: host logs --hosts " + member.name());
             }
         }
     }

@@ -18,7 +18,7 @@ final class QuorumMarginCheck implements DoctorCheck {
             findings.blocker(
                     "no quorum, nothing can be written: " + counted,
                     "restart " + absentVoters(cluster) + "; recover finds out how");
-        } else if (votes.unhealthy() > 0 && votes.tolerance() == 0) {
+        } else if (votes.present() && votes.unhealthy() > 0 && votes.tolerance() == 0) {
             findings.warning(
                     "one more failure stops the cluster: " + counted, "restart or replace " + absentVoters(cluster));
         }

@@ -11,8 +11,8 @@ final class ReadinessCheck implements DoctorCheck {
     public void check(ExaminedCluster cluster, Findings findings) {
         for (MemberReadings member : cluster.members()) {
             member.unready()
-                    .ifPresent(
-                            why -> findings.warning(member.name(), "not ready: " + why, "host logs " + member.name()));
+                    .ifPresent(why ->
+                            findings.warning(member.name(), "not ready: " + why, "host logs --hosts " + member.name()));
         }
     }
 }

@@ -62,7 +62,10 @@ record CheckInPlace(String cluster, Node member, List<Node> nodes, int voters) i
         if (best.data().kept().compareTo(own.get().data().kept()) > 0) {
             return StepState.blocked(
                     best.described() + ", which is more than " + member.name() + " has",
-                    best.data().startable() ? "use --in-place " + best.node().name() : "leave out --in-place");
+                    best.data().startable()
+                            ? "run recover force-new-cluster %s --in-place %s"
+                                    .formatted(cluster, best.node().name())
+                            : "leave out --in-place");
         }
         // A member that was forced before knows only itself, but the others may still have their quorum.
         Survivors all = left.voters() == 1 ? new Survivors(left.found(), left.damaged(), voters) : left;

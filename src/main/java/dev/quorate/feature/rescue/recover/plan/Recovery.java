@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -247,6 +248,11 @@ final class Recovery {
                 .map(name -> "%1$s is left out: 'member replace %1$s %2$s' adds it again, with --host on another host"
                         .formatted(name, cluster.spec().name()))
                 .forEach(line::note);
+        if (without.size() >= new Quorum(cluster.spec().members().size(), 0).needed()) {
+            line.note(
+                    "warning: if the hosts of %s come back, they form the old cluster again and take writes: keep them off, or disable etcd on them"
+                            .formatted(String.join(", ", new TreeSet<>(without))));
+        }
     }
 
     private String outcome(KnownCluster cluster, VerifiedSnapshot data) {

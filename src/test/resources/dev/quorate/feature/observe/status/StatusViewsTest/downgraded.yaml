@@ -10,7 +10,7 @@ quorum:
 verdict: "quorum: 2 of 3 voting members healthy, 2 needed; no more may fail"
 next: restore etcd3 before anything else fails
 revision: 9
-advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 16 more: version --cluster"
+advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 18 more: version --cluster"
 downgrade_target: "3.6.0"
 leader: etcd2
 members:

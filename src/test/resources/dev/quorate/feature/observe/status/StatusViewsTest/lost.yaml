@@ -10,7 +10,7 @@ quorum:
 verdict: "NO QUORUM: 0 of 3 voting members healthy, 2 needed; nothing can be written"
 next: "restart or repair 1 of etcd2, etcd3; lost members cannot be removed now, because that needs a quorum too"
 revision: 9
-advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 16 more: version --cluster"
+advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 18 more: version --cluster"
 members:
   - name: etcd1
     id: "1"

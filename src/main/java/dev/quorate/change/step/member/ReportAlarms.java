@@ -1,0 +1,42 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import java.util.List;
+
+/** Warns of alarms that are raised: they outlive the member that they name, and etcd refuses writes until they are disarmed. */
+public record ReportAlarms(RunningCluster cluster) implements CheckStep {
+
+    @Override
+    public String title() {
+        return "check alarms";
+    }
+
+    @Override
+    public String target() {
+        return cluster.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            List<Alarm> alarms = ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                    ? state.alarms()
+                    : List.of();
+            return StepState.done(
+                    "",
+                    alarms.stream()
+                            .map(Alarm::type)
+                            .distinct()
+                            .map(type ->
+                                    "the alarm %s stays raised, and writes are refused: 'recover %s' shows how to end it"
+                                            .formatted(type, cluster.name()))
+                            .toList());
+        }
+    }
+}
