@@ -16,6 +16,7 @@ import dev.quorate.console.line.Lexed;
 import dev.quorate.console.line.Lexer;
 import dev.quorate.console.line.LinePart;
 import dev.quorate.console.line.SafeText;
+import dev.quorate.console.line.ScriptSyntax;
 import dev.quorate.console.line.ScriptVariables;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.line.Word;
@@ -184,7 +185,8 @@ public final class LineFuzzer implements Fuzzer {
         complete(line, cursor);
         accept(line);
         assertThat(text.of(line, SecretRule.USUAL)).isNotNull();
-        read(line, round);
+        read(line, ScriptSyntax.CURRENT, round);
+        read(line, ScriptSyntax.FIRST, round);
         assertThat(Files.deleteIfExists(thrown))
                 .as("the fence caught something")
                 .isFalse();
@@ -243,7 +245,9 @@ public final class LineFuzzer implements Fuzzer {
     private void complete(String line, int cursor) {
         parser.parse(line, cursor, ParseContext.COMPLETE);
         TypedLine typed = TypedLine.of(line.substring(0, cursor)).orElse(null);
-        if (typed == null) {
+        // The text after ! is the shell's: it is not unquoted, and the program has no source of proposals for it.
+        if (typed == null
+                || typed.before().stream().limit(1).anyMatch(word -> word.text().equals("!"))) {
             return;
         }
         String before = line.substring(0, typed.start());
@@ -269,10 +273,11 @@ public final class LineFuzzer implements Fuzzer {
         }
     }
 
-    private void read(String line, FuzzRound round) {
+    private void read(String line, ScriptSyntax syntax, FuzzRound round) {
         ScriptVariables variables = new ScriptVariables(Map.of("x", "a b;>'"), Map.of());
         try {
             new ScriptReader(new LineChecker(binder, () -> false, SecretReferences.in(Map.of())))
+                    .in(syntax)
                     .read("-c", line, variables, fault -> round.shown(Visible.text(fault)));
         } catch (OperatorException e) {
             round.shown(Visible.text(String.valueOf(e.getMessage())));
