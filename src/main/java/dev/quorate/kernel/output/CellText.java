@@ -23,8 +23,8 @@ record CellText(List<String> lines) {
     }
 
     /** The width of the longest part that must not be split. */
-    int leastWidth(Folding folding) {
-        return lines.stream().mapToInt(folding::leastWidth).max().orElse(0);
+    int leastWidth() {
+        return lines.stream().mapToInt(Folding::leastWidth).max().orElse(0);
     }
 
     /**
@@ -61,7 +61,10 @@ record CellText(List<String> lines) {
     private static void breakLine(String line, int width, List<String> broken, int most) {
         String rest = line;
         while (broken.size() <= most && DisplayWidth.of(rest) > width) {
-            int end = Folding.end(rest, width);
+            int end = Folding.endKeepingNames(rest, width);
+            if (end == rest.length()) {
+                break;
+            }
             broken.add(rest.substring(0, end).stripTrailing());
             rest = rest.substring(end).stripLeading();
         }

@@ -11,14 +11,14 @@ final class ColumnWidths {
      * The widths that the cells need. On a terminal the widest columns shrink until the table fits, or until none can shrink
      * without splitting a word.
      */
-    static int[] of(List<List<CellText>> rows, Surface surface, Folding folding) {
+    static int[] of(List<List<CellText>> rows, Surface surface) {
         int columns = rows.getFirst().size();
         int[] widths = new int[columns];
         int[] least = new int[columns];
         for (List<CellText> row : rows) {
             for (int i = 0; i < columns; i++) {
                 widths[i] = Math.max(widths[i], row.get(i).width());
-                least[i] = Math.max(least[i], row.get(i).leastWidth(folding));
+                least[i] = Math.max(least[i], row.get(i).leastWidth());
             }
         }
         if (surface.terminal()) {

@@ -2,31 +2,31 @@ package dev.quorate.kernel.output;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
- * Where text may be wrapped, so that an ID, an address or a word is not split. A line breaks after its last space or comma,
- * otherwise after a slash, otherwise after a colon. Only a part that is longer than the line is split.
+ * Where text may be wrapped, so that an ID, an address, a file name or a word is not split. A line breaks after its last space
+ * or comma. Only other data that is longer than the line is split, after a slash or a colon if it has one.
  */
-public enum Folding {
-    /** Addresses stay whole. */
-    AT_WORDS(" ,/"),
-    /** Also breaks between host and port, if there is no room for whole addresses. */
-    AT_COLONS(" ,/:");
+public final class Folding {
 
-    /** A longer word is treated as data, which may be split. */
+    /** An address, a path, a file name or an ID, with the punctuation around it. */
+    private static final Pattern NAME = Pattern.compile(
+            "[(\\[]?(?:\\w+=)?(?:\\w+://\\S+|[~.]{0,2}/\\S+|[\\w@./-]+[.:]\\w{1,5}|[\\[\\]:\\p{XDigit}]+|SHA256:\\S+)[)\\].,;:]*");
+
+    private static final int LONGEST_NAME = 255;
+    private static final String WORD_ENDS = " ,";
+
+    /** A longer word that is not a name is treated as data, which may be split. */
     private static final int LONGEST_WORD = 40;
 
     /** Text up to this width, such as {@code 20 kB}, is not wrapped. */
     private static final int SHORT = 8;
 
-    private final String ends;
-
-    Folding(String ends) {
-        this.ends = ends;
-    }
+    private Folding() {}
 
     /** The smallest possible width of a column that shows {@code line}. */
-    int leastWidth(String line) {
+    static int leastWidth(String line) {
         int width = DisplayWidth.of(line);
         if (width <= SHORT) {
             return width;
@@ -34,13 +34,28 @@ public enum Folding {
         int least = 0;
         int start = 0;
         for (int index = 1; index <= line.length(); index++) {
-            if (index == line.length() || endsAt(line, index, ends)) {
-                int word = DisplayWidth.of(line.substring(start, index).strip());
-                least = Math.max(least, word > LONGEST_WORD ? SHORT : word);
+            if (index == line.length() || endsAt(line, index, WORD_ENDS)) {
+                String word = line.substring(start, index).strip();
+                int own = DisplayWidth.of(word);
+                least = Math.max(least, own > LONGEST_WORD && !isName(word) ? SHORT : own);
                 start = index;
             }
         }
         return least;
+    }
+
+    private static boolean isName(String word) {
+        return word.length() <= LONGEST_NAME && NAME.matcher(word).matches();
+    }
+
+    /** Like {@link #end}, but a name at the beginning of {@code line} stays whole, even if it is wider. */
+    static int endKeepingNames(String line, int width) {
+        int first = 1;
+        while (first < Math.min(line.length(), LONGEST_NAME + 2) && !endsAt(line, first, WORD_ENDS)) {
+            first++;
+        }
+        int end = end(line, width);
+        return end < first && isName(line.substring(0, first).strip()) ? first : end;
     }
 
     /** Whether a line may end before {@code index}. Two slashes are kept together. */

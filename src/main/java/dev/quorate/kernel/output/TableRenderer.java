@@ -53,32 +53,28 @@ final class TableRenderer {
         (surface.terminal() ? Folding.fold(harmless, surface.width()) : List.of(harmless)).forEach(out::line);
     }
 
-    /**
-     * Tries all columns, then leaves out expendable ones, then splits addresses before the port, and finally writes one cell
-     * per line.
-     */
+    /** Tries all columns, then leaves out expendable ones, and finally writes one cell per line. */
     private Layout layout(Table table, List<List<CellText>> measured) {
         List<Integer> shown = new ArrayList<>(
                 IntStream.range(0, table.columns().size()).boxed().toList());
         Iterator<String> expendable = table.expendable().iterator();
         while (true) {
-            Optional<Layout> grid = grid(table, measured, shown, Folding.AT_WORDS);
+            Optional<Layout> grid = grid(table, measured, shown);
             if (grid.isPresent()) {
                 return grid.get();
             }
             if (!expendable.hasNext()) {
-                break;
+                return new Records(measured.getFirst());
             }
             shown.removeAll(List.of(table.columns().indexOf(expendable.next())));
         }
-        return grid(table, measured, shown, Folding.AT_COLONS).orElseGet(() -> new Records(measured.getFirst()));
     }
 
     /** Empty if the columns {@code shown} do not fit. */
-    private Optional<Layout> grid(Table table, List<List<CellText>> measured, List<Integer> shown, Folding folding) {
+    private Optional<Layout> grid(Table table, List<List<CellText>> measured, List<Integer> shown) {
         List<List<CellText>> cells =
                 measured.stream().map(row -> only(shown, row)).toList();
-        int[] widths = ColumnWidths.of(cells, surface, folding);
+        int[] widths = ColumnWidths.of(cells, surface);
         boolean fits = measured.size() == 1 || ColumnWidths.fit(widths, surface);
         return fits ? Optional.of(new Grid(shown, widths, table.alignment())) : Optional.empty();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,27 @@ class FoldingTest {
                     .flatMap(cell -> Stream.of(cell.split("(?<=[ ,:])|(?<=/)(?!/)")))
                     .map(String::strip)
                     .forEach(word -> assertThat(written).contains(word));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "https://10.20.30.41:2379",
+                "https://etcd-1.a-rather-long-zone.of-a-region.example.internal:2380",
+                "etcd-1.a-rather-long-zone.of-a-region.example.internal:2380",
+                "/srv/operator/.quorate/clusters/prod/snapshots/prod-20261201T050200Z.db",
+                "before-removing-etcd1-of-production-20261201T050200Z.db",
+                "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+            })
+    void noTableSplitsAnAddressAnIdOrAFileName(String name) {
+        for (int width = 20; width <= 160; width += 7) {
+            Table table = Table.leftAligned(
+                    List.of("one", "two", "three"), List.of(List.of(name, "in " + name + " now", "etcd1")));
+
+            assertThat(Written.table(table, Surface.terminal(width)).split(Pattern.quote(name), -1))
+                    .as("at %d columns", width)
+                    .hasSize(3);
         }
     }
 

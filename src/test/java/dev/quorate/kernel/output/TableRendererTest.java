@@ -99,8 +99,7 @@ class TableRendererTest {
 
         assertThat(Written.table(table, Surface.terminal(20))).isEqualTo("""
                         NAME      etcd1
-                        ENDPOINT  127.0.0.1:
-                                  2479
+                        ENDPOINT  127.0.0.1:2479
                         DB SIZE   20 kB
 
                         NAME      etcd2
