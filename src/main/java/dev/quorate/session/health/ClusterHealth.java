@@ -39,4 +39,12 @@ public record ClusterHealth(
                                 .toList());
         };
     }
+
+    /** Like {@link #of}, but without a leader that does not answer: the others name a dead one until they have elected the next. */
+    static ClusterHealth withAnsweringLeader(Optional<String> cluster, ClusterState state) {
+        ClusterHealth all = of(cluster, state);
+        Optional<String> leader =
+                state.leader().filter(member -> member.status().isPresent()).map(MemberState::name);
+        return new ClusterHealth(cluster, all.healthy, all.total, all.quorum, leader, all.alarms);
+    }
 }

@@ -54,7 +54,7 @@ public final class HealthProbe {
     private static SeenHealth summary(Optional<String> name, ProbeResult look) {
         return switch (look) {
             case ProbeResult.Nothing nothing -> new SeenHealth.Silent();
-            case ClusterState state -> ClusterHealth.of(name, state);
+            case ClusterState state -> ClusterHealth.withAnsweringLeader(name, state);
         };
     }
 }

@@ -39,6 +39,20 @@ class ClusterProbeTest {
     }
 
     @Test
+    void thePromptNamesNoLeaderThatDoesNotAnswer() throws Exception {
+        FakeCluster cluster =
+                three("http://a:2379").answering("http://a:2379", 1, 2, 90).answering("http://c:2379", 3, 2, 90);
+
+        assertThat(ClusterHealth.withAnsweringLeader(Optional.empty(), look(cluster))
+                        .leader())
+                .isEmpty();
+        assertThat(ClusterHealth.withAnsweringLeader(
+                                Optional.empty(), look(cluster.answering("http://b:2379", 2, 2, 90)))
+                        .leader())
+                .contains("b");
+    }
+
+    @Test
     void waitsForTheEndOfAnElection() throws Exception {
         FakeCluster cluster =
                 three("http://a:2379").answering("http://a:2379", 1, 0, 90).answering("http://b:2379", 2, 3, 90);
