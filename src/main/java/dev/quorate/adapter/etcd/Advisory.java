@@ -28,6 +28,11 @@ public record Advisory(
             this.text = text;
         }
 
+        /** Whether it is worth a warning, and not only a note. */
+        public boolean warns() {
+            return compareTo(SECURITY) <= 0;
+        }
+
         @Override
         public String toString() {
             return text;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** The version of etcd that each member runs, and its known problems: {@code version --cluster}. */
@@ -56,6 +57,17 @@ public final class ClusterVersions {
 
     /** The most severe advisory in one line, and how many more there are. */
     static Optional<String> worst(ClusterState state) {
+        return worst(state, (versions, severity) -> "etcd " + versions + ", " + severity);
+    }
+
+    /** Like {@link #worst}, with the word that {@code doctor} has for it. */
+    static Optional<String> worstAsFinding(ClusterState state) {
+        return worst(
+                state,
+                (versions, severity) -> (severity.warns() ? "warning" : "note") + ": known bug of etcd " + versions);
+    }
+
+    private static Optional<String> worst(ClusterState state, BiFunction<String, Advisory.Severity, String> heading) {
         List<Advisory> advisories = advisories(state);
         if (advisories.isEmpty()) {
             return Optional.empty();
@@ -66,7 +78,7 @@ public final class ClusterVersions {
                 .filter(worst::concerns)
                 .map(EtcdVersion::toString)
                 .collect(Collectors.joining(", "));
-        return Optional.of("etcd " + versions + ", " + worst.severity() + ": " + worst.what() + ", fixed in "
-                + worst.fixed() + more);
+        return Optional.of(
+                heading.apply(versions, worst.severity()) + ": " + worst.what() + ", fixed in " + worst.fixed() + more);
     }
 }

@@ -37,7 +37,7 @@ public final class StatusCommands implements CommandGroup {
 
     private void show(Invocation line) throws InterruptedException {
         StatusReport report = status.look();
-        line.print(report.view());
+        line.print(report.view(line));
         status.warning().ifPresent(line::note);
         report.problems().forEach(line::note);
         report.requireQuorum();

@@ -27,7 +27,7 @@ public record StatusFeature(SharedServices shared, Function<String, Optional<Ins
     /** Prints the status of the cluster that later lines will use. */
     public void print(Invocation line) throws Exception {
         StatusReport report = status().lookFromNowOn();
-        line.print(report.view());
+        line.print(report.view(line));
         report.problems().forEach(line::note);
     }
 

@@ -1,5 +1,7 @@
 package dev.quorate.feature.observe.status;
 
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.View;
 import java.util.List;
 
@@ -7,6 +9,13 @@ import java.util.List;
 sealed interface StatusReport permits MembersReport, SilentReport {
 
     View view();
+
+    /** The view for the output of {@code line}. */
+    default View view(Invocation line) {
+        return line.format() == OutputFormat.AUTO && view() instanceof StatusView status
+                ? status.forTerminal()
+                : view();
+    }
 
     /** Why members do not answer or are not ready, one line each. */
     List<String> problems();

@@ -14,7 +14,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verdict) implements View {
+record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verdict, boolean atTerminal)
+        implements View {
+
+    StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verdict) {
+        this(report, rows, verdict, false);
+    }
+
+    /** The same, but a known bug of etcd is rated as {@code doctor} rates it, not as a state of this cluster. */
+    StatusView forTerminal() {
+        return new StatusView(report, rows, verdict, true);
+    }
 
     @Override
     public Tree tree() {
@@ -111,7 +121,9 @@ record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verd
 
     private String caption() {
         String space = space().map(text -> text + "\n").orElse("")
-                + ClusterVersions.worst(report.state()).map(text -> text + "\n").orElse("");
+                + (atTerminal ? ClusterVersions.worstAsFinding(report.state()) : ClusterVersions.worst(report.state()))
+                        .map(text -> text + "\n")
+                        .orElse("");
         String backups =
                 report.backups().lines().stream().map(text -> text + "\n").collect(Collectors.joining());
         String next = verdict.next().isEmpty() ? "" : "\nnext: " + verdict.next();

@@ -20,9 +20,10 @@ final class AdvisoryCheck implements DoctorCheck {
                     .collect(Collectors.joining(", "));
             String message = "etcd " + versions + ": " + advisory.what();
             String remedy = "upgrade to " + advisory.fixed() + " (" + advisory.source() + ")";
-            switch (advisory.severity()) {
-                case NEVER_RUN, CRITICAL, HIGH, SECURITY -> findings.warning(message, remedy);
-                case UPGRADE, MEDIUM, LOW -> findings.note(message, remedy);
+            if (advisory.severity().warns()) {
+                findings.warning(message, remedy);
+            } else {
+                findings.note(message, remedy);
             }
         }
     }
