@@ -1,60 +1,49 @@
 package dev.quorate.feature.admin.space;
 
-import dev.quorate.adapter.etcd.Bytes;
-import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
+import dev.quorate.adapter.etcd.Keys;
+import dev.quorate.adapter.etcd.RangeResponse;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
- * Estimates which keys take the most space without reading all of them. It needs a few hundred small reads at most, however
- * many keys there are, and any member can answer them.
+ * Estimates which keys take the most space without reading all of them. The number of reads does not grow with the number of
+ * keys, and any member can answer them.
  *
  * @param groups the largest groups by estimated size, largest first
  * @param rewritten the keys of the sample that were written most often since they were created
+ * @param stored about what all current keys take in the database
+ * @param mostHistory the group with the most old revisions, if one is known
  */
-record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten) {
+record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, Optional<KeyGroup> mostHistory) {
 
     /** The sample if the keys cannot be read. */
-    static final KeySample NONE = new KeySample(List.of(), List.of());
+    static final KeySample NONE = new KeySample(List.of(), List.of(), Long.MAX_VALUE, Optional.empty());
 
     private static final int SHOWN = 5;
-    private static final int MOST_GROUPS = 50;
     private static final int KEYS_OF_GROUP = 1_000;
-
-    /** A group with at least this share of the data is split into smaller groups. */
-    private static final double DOMINANT = 0.8;
-
-    private static final int MOST_LEVELS = 5;
 
     KeySample {
         groups = List.copyOf(groups);
         rewritten = List.copyOf(rewritten);
     }
 
-    static KeySample of(EtcdClient client) {
-        PrefixSizes all = new PrefixSizes(client.keys());
-        List<KeyGroup> groups = all.below(Bytes.EMPTY, MOST_GROUPS);
-        for (int level = 1; level < MOST_LEVELS; level++) {
-            Optional<KeyGroup> dominant = dominant(groups);
-            if (dominant.isEmpty()) {
-                break;
-            }
-            groups = all.below(dominant.get().prefix(), MOST_GROUPS);
-        }
-        List<KeyGroup> largest = groups.stream()
-                .sorted(Comparator.comparingLong(KeyGroup::bytes).reversed())
-                .limit(SHOWN)
-                .toList();
-        return new KeySample(largest, rewritten(all, largest));
-    }
-
-    private static Optional<KeyGroup> dominant(List<KeyGroup> groups) {
-        long all = groups.stream().mapToLong(KeyGroup::bytes).sum();
-        return groups.stream()
-                .filter(group -> group.count() > 1 && group.bytes() >= DOMINANT * all)
-                .findFirst();
+    static KeySample of(Keys keys) {
+        PrefixSizes now = new PrefixSizes(keys);
+        LargestGroups largest = new LargestGroups(now);
+        List<KeyGroup> groups = largest.by(KeyGroup::stored);
+        List<KeyGroup> busiest = largest.by(KeyGroup::rewritten);
+        Optional<KeyGroup> mostHistory = Stream.concat(busiest.stream(), deleted(now).stream())
+                .max(Comparator.comparingLong(KeyGroup::rewritten));
+        return new KeySample(groups, rewritten(now, busiest), largest.stored(), mostHistory);
     }
 
     private static List<KeyValue> rewritten(PrefixSizes all, List<KeyGroup> groups) {
@@ -64,5 +53,37 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten) {
                 .sorted(Comparator.comparingLong(KeyValue::version).reversed())
                 .limit(SHOWN)
                 .toList();
+    }
+
+    /** The group that has lost most since the revision with the most keys, with the size of what it has lost as rewritten. */
+    private static Optional<KeyGroup> deleted(PrefixSizes now) {
+        Map<KeyRange, Long> counts = new HashMap<>();
+        ToLongFunction<KeyGroup> lost = then -> then.stored()
+                / Math.max(1, then.count())
+                * (then.count() - counts.computeIfAbsent(then.range(), now::count));
+        return fullest(now)
+                .flatMap(then -> new LargestGroups(then).by(lost).stream().findFirst())
+                .map(then ->
+                        new KeyGroup(then.range(), then.count(), then.bytes(), lost.applyAsLong(then), then.leased()));
+    }
+
+    /** Of the revisions 1, 2, 4 and so on before the newest, that with the most keys, if it has more than there are now. */
+    private static Optional<PrefixSizes> fullest(PrefixSizes now) {
+        RangeResponse newest = now.read(KeyRange.all(), 1, true);
+        Optional<PrefixSizes> fullest = Optional.empty();
+        long most = newest.count();
+        try {
+            for (long back = 1; back < newest.header().revision(); back *= 2) {
+                PrefixSizes then = new PrefixSizes(now.keys(), newest.header().revision() - back);
+                long count = then.count(KeyRange.all());
+                fullest = count > most ? Optional.of(then) : fullest;
+                most = Math.max(most, count);
+            }
+        } catch (OperatorException e) {
+            if (e.failure().refusal() != Refusal.COMPACTED) {
+                throw e;
+            }
+        }
+        return fullest;
     }
 }

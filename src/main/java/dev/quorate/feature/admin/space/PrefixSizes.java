@@ -10,26 +10,101 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Groups the keys of a cluster by their prefixes up to a slash. Each group takes two small reads, however large it is. */
-record PrefixSizes(Keys keys) {
+/**
+ * Groups the keys of a cluster by their prefixes. Each group takes a few small reads, however large it is.
+ *
+ * @param revision at which the keys are read; 0 for now
+ */
+record PrefixSizes(Keys keys, long revision) {
 
     private static final int VALUES_OF_GROUP = 5;
 
-    /** The first {@code most} groups below {@code base}, in key order. */
+    /** Of small values, this many are read, because the first few say little about the rest. */
+    private static final int SMALL_VALUES_OF_GROUP = 100;
+
+    private static final int SMALL_BYTES = 10_000;
+    private static final int MOST_AT_ONCE = 32;
+
+    PrefixSizes(Keys keys) {
+        this(keys, 0);
+    }
+
+    /** The first {@code most} groups below {@code base}, each up to a slash, in key order. */
     List<KeyGroup> below(Bytes base, int most) {
+        return within(KeyRange.prefix(base), key -> range(key, base.length()), most);
+    }
+
+    /** Like {@link #below}, for those keys below {@code base} that are in {@code part}. */
+    List<KeyGroup> below(Bytes base, KeyGroup part, int most) {
+        return within(part.range(), key -> range(key, base.length()), most);
+    }
+
+    /** The keys below {@code base}, grouped by the byte after it. A slash at the beginning of a key does not count. */
+    List<KeyGroup> byNextByte(Bytes base) {
+        return within(
+                KeyRange.prefix(base),
+                key -> {
+                    int length = base.length() + (base.isEmpty() && key.unsafeArray()[0] == '/' ? 2 : 1);
+                    return key.length() < length ? KeyRange.single(key) : KeyRange.prefix(first(length, key));
+                },
+                Integer.MAX_VALUE);
+    }
+
+    /** Single keys that follow each other are read several at a time. */
+    private List<KeyGroup> within(KeyRange whole, Function<Bytes, KeyRange> rangeOf, int most) {
         List<KeyGroup> groups = new ArrayList<>();
-        KeyRange left = KeyRange.prefix(base);
+        KeyRange left = whole;
+        int atOnce = 1;
         while (groups.size() < most) {
-            List<KeyValue> first = read(left, 1, true).keyValues();
-            if (first.isEmpty()) {
+            List<KeyValue> next =
+                    read(left, Math.min(atOnce, most - groups.size()), false).keyValues();
+            if (next.isEmpty()) {
                 break;
             }
-            KeyGroup group = group(range(first.getFirst().key(), base.length()));
-            groups.add(group);
-            left = after(group, left);
+            List<KeyGroup> singles = next.stream()
+                    .takeWhile(key -> rangeOf.apply(key.key()).isSingle())
+                    .map(key -> KeyGroup.of(KeyRange.single(key.key()), 1, List.of(key)))
+                    .toList();
+            groups.addAll(singles);
+            atOnce = Math.min(MOST_AT_ONCE, singles.size() == next.size() ? 2 * atOnce : 1);
+            if (singles.size() < next.size()) {
+                groups.add(group(rangeOf.apply(next.get(singles.size()).key())));
+            }
+            if (groups.getLast().range().end().equals(whole.end())) {
+                break;
+            }
+            left = after(groups.getLast(), whole);
         }
         return groups;
+    }
+
+    /** {@code group} under the longest prefix that its keys share, without digits at its end. */
+    KeyGroup narrowed(KeyGroup group) {
+        List<KeyValue> some = read(group.range(), 1, true).keyValues();
+        if (some.isEmpty() || group.range().isSingle()) {
+            return group;
+        }
+        Bytes key = some.getFirst().key();
+        int shared = group.prefix().length();
+        int longest = key.length();
+        while (shared < longest) {
+            int middle = (shared + longest + 1) / 2;
+            if (count(KeyRange.prefix(first(middle, key))) >= group.count()) {
+                shared = middle;
+            } else {
+                longest = middle - 1;
+            }
+        }
+        while (shared > group.prefix().length() && Character.isDigit(key.unsafeArray()[shared - 1])) {
+            shared--;
+        }
+        return group.named(first(shared, key));
+    }
+
+    private static Bytes first(int length, Bytes key) {
+        return Bytes.wrap(Arrays.copyOf(key.unsafeArray(), length));
     }
 
     /** The keys below {@code base} that follow {@code last} as one group; empty if there are none. */
@@ -45,16 +120,24 @@ record PrefixSizes(Keys keys) {
     /** Counts the keys in {@code range}, and estimates their size from a few values. */
     KeyGroup group(KeyRange range) {
         RangeResponse some = read(range, VALUES_OF_GROUP, false);
-        double average = some.keyValues().stream()
-                .mapToInt(each -> each.key().length() + each.value().length())
-                .average()
-                .orElse(0);
-        return new KeyGroup(range, some.count(), Math.round(average * some.count()));
+        KeyGroup group = KeyGroup.of(range, some.count(), some.keyValues());
+        if (some.count() <= VALUES_OF_GROUP || group.bytes() > SMALL_BYTES * group.count()) {
+            return group;
+        }
+        RangeResponse more = read(range, SMALL_VALUES_OF_GROUP, false);
+        return KeyGroup.of(range, more.count(), more.keyValues());
+    }
+
+    long count(KeyRange range) {
+        return keys.range(request(range).withCountOnly(true)).count();
     }
 
     RangeResponse read(KeyRange range, int limit, boolean keysOnly) {
-        return keys.range(
-                RangeRequest.of(range).withLimit(limit).withKeysOnly(keysOnly).withSerializable(true));
+        return keys.range(request(range).withLimit(limit).withKeysOnly(keysOnly));
+    }
+
+    private RangeRequest request(KeyRange range) {
+        return RangeRequest.of(range).withRevision(revision).withSerializable(true);
     }
 
     /**

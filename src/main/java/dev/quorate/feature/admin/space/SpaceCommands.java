@@ -69,7 +69,7 @@ final class SpaceCommands implements CommandGroup {
 
     private void show(Invocation line) throws InterruptedException {
         SpaceReport report = survey.report();
-        line.print(new SpaceView(report));
+        line.print(SpaceView.of(report, line));
         report.silent().forEach(member -> line.note(member + " does not answer: status shows why"));
     }
 }

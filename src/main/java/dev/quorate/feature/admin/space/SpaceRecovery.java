@@ -82,7 +82,7 @@ final class SpaceRecovery {
 
     private void tell(Invocation line, List<MemberSpace> before) throws InterruptedException {
         SpaceReport report = survey.report();
-        line.print(new SpaceView(report));
+        line.print(SpaceView.of(report, line));
         line.note("history was compacted; no current key was lost");
         line.note(new RecoveredSpace(before, report.members()).text());
     }

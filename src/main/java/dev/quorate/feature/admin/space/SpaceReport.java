@@ -27,6 +27,12 @@ record SpaceReport(
     private static final double FRAGMENTED = 40;
     private static final long WORTH_IT = 100_000_000;
 
+    /** About what the database needs for one lease. */
+    private static final long LEASE_BYTES = 60;
+
+    /** An empty database takes some tens of kilobytes. */
+    private static final long NOTICEABLE = 100_000;
+
     SpaceReport {
         members = List.copyOf(members);
         silent = List.copyOf(silent);
@@ -42,6 +48,22 @@ record SpaceReport(
 
     static boolean nearlyFull(List<MemberSpace> members) {
         return members.stream().flatMap(member -> member.full().stream()).anyMatch(percent -> percent >= NEARLY_FULL);
+    }
+
+    /** About what the leases themselves take, if that is more than the keys do. */
+    Optional<Long> leaseBytes() {
+        return leases.map(count -> count.all() * LEASE_BYTES)
+                .filter(bytes -> bytes > NOTICEABLE && bytes > keys.stored());
+    }
+
+    /** About what old revisions take, if that is most of what is in use. Pages of the database may be half empty. */
+    Optional<Long> historyBytes() {
+        long used = members.stream().mapToLong(MemberSpace::used).min().orElse(0);
+        long besideLeases =
+                used - leases.map(count -> count.all() * LEASE_BYTES).orElse(0L);
+        return besideLeases > NOTICEABLE && besideLeases / 3 > keys.stored()
+                ? Optional.of(besideLeases - keys.stored())
+                : Optional.empty();
     }
 
     /** What to do next; empty if there is enough room. */

@@ -86,7 +86,7 @@ final class SpaceSurvey {
                 state,
                 members(state),
                 silent,
-                permitted(KeySample::of).orElse(KeySample.NONE),
+                permitted(asked -> KeySample.of(asked.keys())).orElse(KeySample.NONE),
                 permitted(asked -> LeaseCount.of(asked, LEASES_CHECKED)),
                 Growth.of(sizes.of(state.clusterId())));
     }

@@ -1,9 +1,11 @@
 package dev.quorate.feature.admin.space;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
@@ -12,11 +14,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Shows a row for each member, then what takes up the space and what to do next. Fits into 80 columns. */
-record SpaceView(SpaceReport report) implements View {
+/**
+ * Shows a row for each member, then what takes up the space and what to do next. Fits into 80 columns.
+ *
+ * @param atTerminal whether the heading of the column {@code free} may say that it is not room below the quota
+ */
+record SpaceView(SpaceReport report, boolean atTerminal) implements View {
 
     private static final List<String> COLUMNS = List.of("member", "size", "in use", "free", "quota", "full");
+    private static final List<String> HEADINGS =
+            List.of("member", "size", "in use", "freed by defrag", "quota", "full");
     private static final int KEY_WIDTH = 44;
+
+    static SpaceView of(SpaceReport report, Invocation line) {
+        return new SpaceView(report, line.format() == OutputFormat.AUTO);
+    }
 
     @Override
     public Tree tree() {
@@ -40,6 +52,13 @@ record SpaceView(SpaceReport report) implements View {
                                 .toList()));
         report.leases()
                 .ifPresent(leases -> fields.put("leases", leases.all()).put("leases_without_keys", leases.unused()));
+        report.historyBytes().ifPresent(bytes -> {
+            fields.put("estimated_history_bytes", bytes);
+            report.keys()
+                    .mostHistory()
+                    .ifPresent(
+                            group -> fields.put("history_prefix", group.prefix().text()));
+        });
         report.growth()
                 .ifPresent(growth -> fields.put("bytes_per_day", growth.bytesPerDay())
                         .put("revisions_per_day", growth.revisionsPerDay()));
@@ -55,7 +74,7 @@ record SpaceView(SpaceReport report) implements View {
         return fields.build();
     }
 
-    private static Tree tree(KeyGroup group) {
+    static Tree tree(KeyGroup group) {
         return Tree.fields()
                 .put("prefix", group.prefix().text())
                 .put("keys", group.count())
@@ -66,7 +85,8 @@ record SpaceView(SpaceReport report) implements View {
     @Override
     public Table table() {
         return Table.leftAligned(
-                        COLUMNS, report.members().stream().map(SpaceView::row).toList())
+                        atTerminal ? HEADINGS : COLUMNS,
+                        report.members().stream().map(SpaceView::row).toList())
                 .withCaption(String.join("\n", caption()));
     }
 
@@ -86,6 +106,9 @@ record SpaceView(SpaceReport report) implements View {
 
     private List<String> caption() {
         List<String> lines = new ArrayList<>();
+        report.historyBytes().ifPresent(bytes -> lines.add(history(bytes)));
+        report.leaseBytes()
+                .ifPresent(bytes -> lines.add("leases take about " + ByteSize.text(bytes) + ", more than the keys"));
         if (!report.keys().groups().isEmpty()) {
             lines.add("most data, as estimated from a few values:");
             report.keys().groups().forEach(group -> lines.add(line(group)));
@@ -102,6 +125,14 @@ record SpaceView(SpaceReport report) implements View {
         return lines;
     }
 
+    private String history(long bytes) {
+        String where = report.keys()
+                .mostHistory()
+                .map(group -> ", most likely of " + Quoting.shown(group.prefix().unsafeArray()))
+                .orElse("");
+        return "old revisions and deleted keys take about %s%s".formatted(ByteSize.text(bytes), where);
+    }
+
     private static String line(KeyGroup group) {
         String size = String.format(
                 Locale.ROOT,
@@ -109,7 +140,7 @@ record SpaceView(SpaceReport report) implements View {
                 ByteSize.text(group.bytes()),
                 group.count(),
                 group.count() == 1 ? "" : "s");
-        return line(group.prefix(), size);
+        return line(group.prefix(), group.leased() ? size + ", leased" : size);
     }
 
     private static String line(Bytes key, String what) {

@@ -1,6 +1,7 @@
 package dev.quorate.feature.admin.space;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -18,6 +19,9 @@ final class TreeCommands implements CommandGroup {
             Argument.optional("prefix", ValueTypes.KEY, "beginning of the keys; all keys by default");
     private static final Flag<Integer> DEPTH = Flag.value("depth", ValueTypes.COUNT, 8, "maximum number of levels");
     private static final Flag<Integer> LINES = Flag.value("lines", ValueTypes.COUNT, 40, "maximum number of lines");
+    private static final Flag<Boolean> LIST =
+            Flag.bool("list", "lists only one level, in up to 1,000 lines by default, as ls does at a terminal");
+    private static final int LINES_OF_LIST = 1_000;
 
     private final Connections connections;
 
@@ -38,12 +42,16 @@ final class TreeCommands implements CommandGroup {
                                   tree /registry/ --depth 2
                                 """)
                 .arguments(PREFIX)
-                .flags(DEPTH, LINES)
+                .flags(DEPTH, LINES, LIST)
                 .runs(this::tree));
     }
 
     private void tree(Invocation line) {
         Bytes prefix = Bytes.of(line.get(PREFIX).orElse(""));
-        line.print(new KeyTreeView(KeyTree.of(connections.client().keys(), prefix, line.get(DEPTH), line.get(LINES))));
+        Keys keys = connections.client().keys();
+        line.print(
+                line.get(LIST)
+                        ? KeyListView.of(keys, prefix, line.given(LINES) ? line.get(LINES) : LINES_OF_LIST)
+                        : new KeyTreeView(KeyTree.of(keys, prefix, line.get(DEPTH), line.get(LINES))));
     }
 }

@@ -79,6 +79,9 @@ public final class KvCommands implements CommandGroup {
         RangeView.Lines lines = GetLine.lines(line, line.format());
         try (RangePages pages = connections.client().keys().pages(request)) {
             line.print(new RangeView(pages, lines, line.hex()));
+            if (pages.count() == 0) {
+                new KeysBelow(connections.client().keys()).pointTo(request, line);
+            }
             GetLine.requireFound(line, pages);
         }
     }

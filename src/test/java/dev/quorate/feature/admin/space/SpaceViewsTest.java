@@ -71,13 +71,15 @@ class SpaceViewsTest {
                         List.of(
                                 new KeyGroup(KeyRange.prefix(Bytes.of("/registry/pods/")), 12_345, 300_000_000),
                                 new KeyGroup(KeyRange.single(Bytes.of("one")), 1, 200)),
-                        List.of(new KeyValue(lock, Bytes.EMPTY, 5, 90_000, 80_123, 0))),
+                        List.of(new KeyValue(lock, Bytes.EMPTY, 5, 90_000, 80_123, 0)),
+                        300_740_960,
+                        Optional.empty()),
                 Optional.of(new LeaseCount(1200, 500, 3)),
                 Growth.of(List.of(
                         new SizeLog.Entry(now.minus(Duration.ofHours(6)), 1_000, 1_000_000_000, 380_000_000),
                         new SizeLog.Entry(now, 51_000, 1_900_000_000, 400_000_000))));
 
-        GOLDEN.check("space", new SpaceView(report));
+        GOLDEN.check("space", new SpaceView(report, false));
     }
 
     @Test

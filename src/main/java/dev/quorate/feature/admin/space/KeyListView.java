@@ -1,0 +1,64 @@
+package dev.quorate.feature.admin.space;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.Keys;
+import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * One level of keys, one to a line, with their sizes.
+ *
+ * @param groups the keys and directories of the level, in key order
+ * @param rest the keys after them that are not listed, if there are any
+ */
+record KeyListView(List<KeyGroup> groups, Optional<KeyGroup> rest) implements View {
+
+    /** The level below {@code prefix}, with at most {@code most} entries. */
+    static KeyListView of(Keys keys, Bytes prefix, int most) {
+        PrefixSizes sizes = new PrefixSizes(keys);
+        List<KeyGroup> groups = sizes.below(prefix, most);
+        return new KeyListView(groups, groups.size() < most ? Optional.empty() : sizes.rest(prefix, groups.getLast()));
+    }
+
+    @Override
+    public Tree tree() {
+        Tree.Builder fields = Tree.fields()
+                .put("entries", Tree.array(groups.stream().map(SpaceView::tree).toList()));
+        rest.ifPresent(more -> fields.put("more_keys", more.count()));
+        return fields.build();
+    }
+
+    @Override
+    public Table table() {
+        return Table.leftAligned(
+                List.of("prefix", "keys", "about"),
+                groups.stream()
+                        .map(group -> List.of(name(group), String.valueOf(group.count()), ByteSize.text(group.bytes())))
+                        .toList());
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        for (KeyGroup group : groups) {
+            String count = group.range().isSingle() ? "" : "  (" + keys(group) + ")";
+            out.line("%8s  %s%s", ByteSize.text(group.bytes()), name(group), count);
+        }
+        rest.ifPresent(
+                more -> out.line("%8s  in %s more; --lines N lists more", ByteSize.text(more.bytes()), keys(more)));
+    }
+
+    private static String name(KeyGroup group) {
+        return Quoting.shown(group.prefix().unsafeArray());
+    }
+
+    private static String keys(KeyGroup group) {
+        return String.format(Locale.ROOT, "%,d key%s", group.count(), group.count() == 1 ? "" : "s");
+    }
+}
