@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.kernel.plan.Change;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,13 +104,14 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     }
 
     /** The changes of {@link #park}, as a plan shows them. */
-    public List<String> parkingChanges() {
+    public List<Change> parkingChanges() {
         String move = kind == Kind.PLAIN
                 ? "rename " + path + " to " + parked()
                 : "move the content of " + path + " to " + parked();
+        Change kept = new Change.KeepingChange(move, "old data", parked());
         return node.owner().isPresent()
-                ? List.of(move, "chown -R root:root " + parked() + ", for root alone")
-                : List.of(move);
+                ? List.of(kept, Change.of("chown -R root:root " + parked() + ", for root alone"))
+                : List.of(kept);
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.view.OwnNames;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.change.view.PlanView;
+import dev.quorate.change.view.ShortPlan;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
@@ -87,9 +88,10 @@ record Agreement(
             if (shown.open()) {
                 line.note("there is more to do than shown before:");
             }
-            line.preview(new PlanView(found, names, false));
+            PlanView steps = new PlanView(found, names, false);
+            line.preview(canRun(found) ? ShortPlan.toConfirm(steps, line) : steps);
             requireWay(found);
-            new Confirmation(line).of(risk.apply(found));
+            new Confirmation(line).offering(() -> line.preview(steps), risk.apply(found));
             shown = found;
             found = dryRun.get();
         }

@@ -12,10 +12,10 @@ import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ApiOperation;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.view.OwnNames;
+import dev.quorate.change.view.ProgressLine;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
-import dev.quorate.kernel.plan.PlanProgress;
 import dev.quorate.kernel.plan.PlanQuestions;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanRunner;
@@ -139,7 +139,7 @@ public final class ApiOperationRunner {
     }
 
     private PlanReport change(Invocation line, Plan plan, StepGate gate) {
-        try (PlanProgress progress = new PlanProgress(line::note, tools.working())) {
+        try (ProgressLine progress = new ProgressLine(line, tools.working())) {
             PlanListener listener = auditor.plan(sessions.current().shownName()).and(progress);
             return runner().run(plan, listener, PlanQuestions.NONE, gate);
         }

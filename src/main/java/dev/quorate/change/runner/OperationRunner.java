@@ -20,13 +20,13 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.change.view.PlanView;
+import dev.quorate.change.view.ProgressLine;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanLog;
-import dev.quorate.kernel.plan.PlanProgress;
 import dev.quorate.kernel.plan.PlanQuestions;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanRunner;
@@ -129,7 +129,7 @@ public final class OperationRunner {
             return change(
                     cluster, operation, timestamp, new Dialogue(new PlanLog(line::note), PlanQuestions.NONE), control);
         }
-        try (PlanProgress progress = new PlanProgress(line::note, tools.working())) {
+        try (ProgressLine progress = new ProgressLine(line, tools.working())) {
             Agreement agreement = Agreement.of(line, cluster, operation);
             if (agreement.isNeeded()) {
                 PlanReport agreed = agreement.on(() -> preview(cluster, operation, timestamp, control));

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
@@ -57,7 +58,9 @@ public record SaveSnapshot(Host here, Path file, RunningCluster from, SnapshotTa
         try (EtcdClient client = from.connect()) {
             return state.made(client)
                     .map(StepState::done)
-                    .orElseGet(() -> StepState.needed("before the first change", List.of("save " + file)));
+                    .orElseGet(() -> StepState.needed(
+                            "before the first change",
+                            List.of(new Change.KeepingChange("save " + file, "snapshot", file))));
         }
     }
 

@@ -140,7 +140,8 @@ public record DriftView(PlanView plan, List<StepOutcome> differences, List<StepO
             switch (change) {
                 case LineChange(boolean added, String wanted) when added -> compare(wanted, lost, lines);
                 case LineChange _ -> {}
-                case FileChange _, OtherChange _, VaryingChange _ -> lines.add(change.text());
+                case FileChange _, OtherChange _, VaryingChange _, Change.KeepingChange _, Change.VotingChange _ ->
+                    lines.add(change.text());
             }
         }
         lost.forEach(line -> lines.add("unwanted   " + line));

@@ -98,7 +98,7 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole, Optiona
     }
 
     /** The questions that the operator will be asked while the plan runs. */
-    private List<String> questions() {
+    List<String> questions() {
         Set<Step> open = report.outcomes().stream()
                 .filter(outcome -> PlanRow.of(outcome).state().open())
                 .map(StepOutcome::step)
@@ -158,9 +158,12 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole, Optiona
     }
 
     private boolean isLongFile(AlikeRows alike) {
+        return !whole && isNewAndLong(alike);
+    }
+
+    static boolean isNewAndLong(AlikeRows alike) {
         List<Change> changes = alike.first().changes();
-        return !whole
-                && changes.size() > MOST_LINES
+        return changes.size() > MOST_LINES
                 && changes.stream().allMatch(change -> change instanceof Change.LineChange line && line.added());
     }
 
@@ -207,7 +210,7 @@ public record PlanView(PlanReport report, OwnNames names, boolean whole, Optiona
         return report.outcomes().stream().map(PlanRow::of).toList();
     }
 
-    private List<PlanRow> rows(PlanRow.State... states) {
+    List<PlanRow> rows(PlanRow.State... states) {
         List<PlanRow.State> wanted = List.of(states);
         return rows().stream().filter(row -> wanted.contains(row.state())).toList();
     }

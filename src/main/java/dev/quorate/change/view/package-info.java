@@ -1,5 +1,5 @@
 /**
- * Shows a plan, and computes the hash by which a script approves it.
+ * Shows a plan and its progress, and computes the hash by which a script approves it.
  */
 @NullMarked
 package dev.quorate.change.view;

@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A bound line with its streams and its session. */
 public final class LineInvocation implements Invocation, PositionalWords {
@@ -183,6 +184,11 @@ public final class LineInvocation implements Invocation, PositionalWords {
     @Override
     public void note(String message) {
         streams.error().line(message);
+    }
+
+    @Override
+    public Optional<Consumer<String>> statusRow() {
+        return streams.error().statusRow();
     }
 
     @Override

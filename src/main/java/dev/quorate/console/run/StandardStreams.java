@@ -25,12 +25,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The streams of the process. Nothing else opens them. */
 public final class StandardStreams {
 
     private static final int BUFFER_BYTES = 1 << 16;
+    private static final FileInputStream RAW_INPUT = new FileInputStream(FileDescriptor.in);
 
     private StandardStreams() {}
 
@@ -46,17 +48,28 @@ public final class StandardStreams {
             Palette colours = Palette.of(environment);
             out = new VisibleOutput(out, () -> Thread.currentThread().isInterrupted(), colours);
         }
+        boolean redraws = !asEtcdctl && !environment.getOrDefault("TERM", "dumb").startsWith("dumb");
+        ErrorTalk error = new ErrorTalk(ofTerminal, redraws);
         return new Streams(
                 in,
                 out,
-                new ErrorTalk(ofTerminal),
+                error,
                 surface,
-                asEtcdctl ? new EtcdctlQuestions(in, out, isTerminal(0)) : new StreamQuestions(in, isTerminal(0)));
+                asEtcdctl ? new EtcdctlQuestions(in, out, isTerminal(0)) : new StreamQuestions(in, isTerminal(0), error.status));
     }
 
     /** Whether standard input is a terminal. */
     public static boolean inputIsTerminal() {
         return isTerminal(0);
+    }
+
+    /** How many bytes of standard input the system has that nobody has read yet. */
+    public static int bytesWaiting() {
+        try {
+            return RAW_INPUT.available();
+        } catch (IOException _) {
+            return 0;
+        }
     }
 
     /** Checks the name of the device, because Java can only check standard input and output together. */
@@ -137,9 +150,12 @@ public final class StandardStreams {
         private final OutputStream error = new FileOutputStream(FileDescriptor.err);
         private final boolean terminal = isTerminal(2);
         private final Surface surface;
+        private final boolean redraws;
+        private final StatusRow status = new StatusRow(this::draw);
         private boolean gone;
 
-        ErrorTalk(Surface surface) {
+        ErrorTalk(Surface surface, boolean redraws) {
+            this.redraws = redraws;
             this.surface = surface;
         }
 
@@ -150,13 +166,26 @@ public final class StandardStreams {
         }
 
         @Override
-        public synchronized void line(String text) {
+        public void line(String text) {
+            status.replaceBy(() -> write((terminal ? folded(text) : text) + "\n"));
+        }
+
+        @Override
+        public Optional<Consumer<String>> statusRow() {
+            return terminal && redraws ? Optional.of(status::show) : Optional.empty();
+        }
+
+        /** Wrapping is off meanwhile, so that a long text takes one row even if the terminal has become narrower. */
+        private void draw(String text) {
+            write("\r\033[K\033[?7l" + text + "\033[?7h");
+        }
+
+        private void write(String text) {
             if (gone) {
                 return;
             }
-            String shown = terminal ? folded(text) : text;
             try {
-                error.write(RawText.bytes(shown + "\n"));
+                error.write(RawText.bytes(text));
             } catch (IOException e) {
                 gone = true;
             }

@@ -20,10 +20,17 @@ public final class StreamQuestions implements Questions {
 
     private final InputStream in;
     private final boolean terminal;
+    private final StatusRow status;
     private boolean unseen;
 
     /** @param terminal whether standard input is a terminal */
     public StreamQuestions(InputStream in, boolean terminal) {
+        this(in, terminal, new StatusRow(_ -> {}));
+    }
+
+    /** @param status is hidden while a question is open */
+    StreamQuestions(InputStream in, boolean terminal, StatusRow status) {
+        this.status = status;
         this.in = in;
         this.terminal = terminal;
     }
@@ -35,12 +42,18 @@ public final class StreamQuestions implements Questions {
 
     @Override
     public String readLine(String prompt) {
-        show(prompt);
-        return read();
+        return status.hiddenDuring(() -> {
+            show(prompt);
+            return read();
+        });
     }
 
     @Override
     public char[] readSecret(String prompt) {
+        return status.hiddenDuring(() -> readWithoutEcho(prompt));
+    }
+
+    private char[] readWithoutEcho(String prompt) {
         if (!terminal) {
             return readUnicode().toCharArray();
         }

@@ -5,6 +5,7 @@ import dev.quorate.kernel.output.VisibleOutput;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Where a line reads and writes.
@@ -50,5 +51,10 @@ public record Streams(
     @FunctionalInterface
     public interface Talk {
         void line(String text);
+
+        /** See {@link dev.quorate.kernel.command.Invocation#statusRow}. */
+        default Optional<Consumer<String>> statusRow() {
+            return Optional.empty();
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.run.ExternalPager;
 import dev.quorate.console.run.OperatorTerminal;
 import dev.quorate.console.run.Questions;
+import dev.quorate.console.run.StatusRow;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.command.TerminalMode;
 import dev.quorate.kernel.output.LiveScreen;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp.Capability;
@@ -30,6 +32,7 @@ final class LineStreams implements OperatorTerminal {
     private final TerminalStyle look;
     private final OutputStream output;
     private final WaitNotice waiting;
+    private final StatusRow status;
     private volatile boolean interrupted;
     private volatile boolean cutOff;
     private volatile boolean typingHidden;
@@ -41,6 +44,7 @@ final class LineStreams implements OperatorTerminal {
         this.terminal = terminal;
         this.look = look;
         this.waiting = new WaitNotice(terminal);
+        this.status = new StatusRow(text -> TerminalText.status(terminal, text));
         this.output =
                 new VisibleOutput(new Output(), () -> interrupted, look.palette()).with(pager(terminal, environment));
     }
@@ -57,6 +61,15 @@ final class LineStreams implements OperatorTerminal {
         return waiting;
     }
 
+    StatusRow status() {
+        return status;
+    }
+
+    /** Whether the line went on until the operator ended it: with Ctrl-C, or by leaving its live view. */
+    boolean endedByOperator() {
+        return interrupted || hasScreen();
+    }
+
     /** Whether the line has opened a live view. */
     boolean hasScreen() {
         return screen != null;
@@ -64,6 +77,7 @@ final class LineStreams implements OperatorTerminal {
 
     @Override
     public void share() {
+        status.show("");
         waiting.end();
         showTyping();
     }
@@ -119,7 +133,7 @@ final class LineStreams implements OperatorTerminal {
         return new Streams(
                 new TerminalInput(questions, look.choose("… ", "> ")),
                 output,
-                this::talk,
+                new Messages(),
                 Surface.terminal(TerminalText.width(terminal)),
                 asking,
                 this);
@@ -145,16 +159,31 @@ final class LineStreams implements OperatorTerminal {
     /** Discards further output, and closes the live view if the line shows one. */
     synchronized void cutOff() {
         cutOff = true;
+        status.show("");
         LiveScreen open = screen;
         if (open != null) {
             open.close();
         }
     }
 
-    private void talk(String text) {
-        waiting.end();
-        if (!cutOff) {
-            text.lines().forEach(line -> TerminalText.line(terminal, line));
+    private final class Messages implements Streams.Talk {
+
+        @Override
+        public void line(String text) {
+            waiting.end();
+            if (!cutOff) {
+                status.replaceBy(() -> text.lines().forEach(line -> TerminalText.line(terminal, line)));
+            }
+        }
+
+        @Override
+        public Optional<Consumer<String>> statusRow() {
+            return PlainReader.suits(terminal) ? Optional.empty() : Optional.of(this::showStatus);
+        }
+
+        private void showStatus(String text) {
+            waiting.end();
+            status.show(interrupted || cutOff ? "" : text);
         }
     }
 

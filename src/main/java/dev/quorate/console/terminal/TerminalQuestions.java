@@ -87,7 +87,9 @@ final class TerminalQuestions implements Questions {
     private Optional<String> answer(Supplier<String> question) {
         running.get().ifPresent(line -> line.waiting().end());
         try {
-            return Optional.of(question.get());
+            return Optional.of(running.get()
+                    .map(line -> line.status().hiddenDuring(question))
+                    .orElseGet(question));
         } catch (UserInterruptException e) {
             throw new OperatorException(
                     OperatorException.of(ExitCode.INTERRUPTED, "interrupted").failure(), e);

@@ -6,6 +6,7 @@ import dev.quorate.kernel.output.View;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * One bound line, with the console it was typed in: everything that a handler needs. All values are checked before the
@@ -26,6 +27,14 @@ public interface Invocation extends CheckedLine {
 
     /** Writes a message to standard error: progress, notes, hints. It is one line, without a line break at the end. */
     void note(String message);
+
+    /**
+     * Takes texts for one row of the terminal: each replaces the one before, and an empty one erases it, as a note does. Empty
+     * if notes go to anything but a terminal that can redraw a row.
+     */
+    default Optional<Consumer<String>> statusRow() {
+        return Optional.empty();
+    }
 
     /** Takes over the operator's screen for a live view; empty without a terminal that can show one. */
     Optional<LiveScreen> openScreen();

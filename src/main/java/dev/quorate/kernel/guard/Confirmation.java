@@ -8,10 +8,12 @@ import dev.quorate.base.failure.Refusal;
 import dev.quorate.kernel.command.Invocation;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the operator to confirm a change. {@code --yes} confirms without a question. Without a terminal to ask on, the
@@ -20,6 +22,8 @@ import java.util.concurrent.TimeoutException;
 public final class Confirmation {
 
     private static final Duration TO_RELEASE_TERMINAL = Duration.ofMillis(500);
+
+    private static final String UNCHANGED = "nothing was changed";
 
     private final Invocation line;
 
@@ -33,11 +37,20 @@ public final class Confirmation {
      * @throws OperatorException if the operator does not agree, or cannot be asked
      */
     public void of(Risk risk) {
-        of(risk, "nothing was changed");
+        of(risk, UNCHANGED);
     }
 
     /** @param refusal the error message if the operator does not agree */
     public void of(Risk risk, String refusal) {
+        of(risk, refusal, Optional.empty());
+    }
+
+    /** Like {@link #of(Risk)}, but the answer {@code ?} runs {@code details} and asks again. */
+    public void offering(Runnable details, Risk risk) {
+        of(risk, UNCHANGED, Optional.of(details));
+    }
+
+    private void of(Risk risk, String refusal, Optional<Runnable> details) {
         if (line.assumeYes()) {
             return;
         }
@@ -51,9 +64,14 @@ public final class Confirmation {
                     "this needs confirmation, but there is no terminal (add --yes to confirm): " + risk.consequence(),
                     "add --yes to confirm");
         }
-        line.note(risk.consequence());
-        if (!agreed(risk)) {
-            throw new OperatorException(new Failure(refusal, null, ExitCode.INTERRUPTED, Refusal.NOT_CONFIRMED));
+        String answer = answer(risk);
+        while (answer.equals("?") && details.isPresent()) {
+            details.get().run();
+            answer = answer(risk);
+        }
+        if (!agrees(answer, risk)) {
+            throw new OperatorException(
+                    new Failure(refusal, expected(answer, risk), ExitCode.INTERRUPTED, Refusal.NOT_CONFIRMED));
         }
     }
 
@@ -74,13 +92,32 @@ public final class Confirmation {
         }
     }
 
-    private boolean agreed(Risk risk) {
+    private String answer(Risk risk) {
+        line.note(risk.consequence());
+        String question = switch (risk) {
+            case Risk.Disruption _ -> "Continue? (yes/no) ";
+            case Risk.Loss loss -> "Type the name '" + loss.name() + "' to continue: ";
+        };
+        return line.readLine(question).strip();
+    }
+
+    private static boolean agrees(String answer, Risk risk) {
         return switch (risk) {
-            case Risk.Disruption disruption -> isYes(line.readLine("Continue? (yes/no) "));
+            case Risk.Disruption _ -> isYes(answer);
+            case Risk.Loss loss -> answer.equals(loss.name());
+        };
+    }
+
+    /** The hint for an answer that may have been meant as a yes. It is not repeated, because it may be a password. */
+    private static @Nullable String expected(String answer, Risk risk) {
+        if (answer.toLowerCase(Locale.ROOT).matches("|n|no")) {
+            return null;
+        }
+        return switch (risk) {
+            case Risk.Disruption _ -> "yes or no was expected; run the line again";
             case Risk.Loss loss ->
-                line.readLine("Type the name '" + loss.name() + "' to continue: ")
-                        .strip()
-                        .equals(loss.name());
+                "the name '%s' was expected%s; run the line again and type that name"
+                        .formatted(loss.name(), isYes(answer) ? ", not yes" : "");
         };
     }
 

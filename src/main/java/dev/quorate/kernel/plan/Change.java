@@ -81,6 +81,33 @@ public sealed interface Change {
         }
     }
 
+    /**
+     * A change that keeps data, which the summary of a plan names.
+     *
+     * @param what is kept: {@code snapshot}, {@code data}
+     */
+    record KeepingChange(String text, String what, Path where) implements Change {
+        @Override
+        public Change reworded(UnaryOperator<String> words) {
+            String reworded = words.apply(text);
+            return reworded.equals(text) ? this : new OtherChange(reworded);
+        }
+    }
+
+    /**
+     * A change that costs a vote, with the votes that the cluster has after it or meanwhile.
+     *
+     * @param healthy how many of the {@code voters} answer
+     * @param needed for a quorum
+     */
+    record VotingChange(String text, int healthy, int voters, int needed) implements Change {
+        @Override
+        public Change reworded(UnaryOperator<String> words) {
+            String reworded = words.apply(text);
+            return reworded.equals(text) ? this : new OtherChange(reworded);
+        }
+    }
+
     static Change varying(String text, String identity) {
         return new VaryingChange(text, identity);
     }

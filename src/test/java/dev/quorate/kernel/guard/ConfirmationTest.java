@@ -13,6 +13,7 @@ import dev.quorate.testing.Lines;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfirmationTest {
@@ -75,6 +76,32 @@ class ConfirmationTest {
         FakeInvocation line = line().atTerminal().typing(answer);
 
         assertThatThrownBy(() -> new Confirmation(line).of(DISRUPTION)).hasMessage("nothing was changed");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "yes    | the name 'etcd1' was expected, not yes; run the line again and type that name",
+                "s3cret | the name 'etcd1' was expected; run the line again and type that name",
+                "no     |"
+            })
+    void saysWhatWasExpectedUnlessTheAnswerIsNo(String answer, String hint) {
+        FakeInvocation line = line().atTerminal().typing(answer);
+
+        assertThatThrownBy(() -> new Confirmation(line).of(LOSS))
+                .extracting("failure.hint")
+                .isEqualTo(hint);
+    }
+
+    @Test
+    void aQuestionMarkShowsTheDetailsAndAsksAgain() {
+        FakeInvocation line = line().atTerminal().typing("?", "etcd1");
+
+        new Confirmation(line).offering(() -> line.note("details"), LOSS);
+
+        assertThat(line.notes()).containsExactly(LOSS.consequence(), "details", LOSS.consequence());
     }
 
     private static FakeInvocation line() {

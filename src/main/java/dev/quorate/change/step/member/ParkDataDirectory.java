@@ -3,6 +3,7 @@ package dev.quorate.change.step.member;
 import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.StorageProblem;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class ParkDataDirectory implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        List<String> changes = plannedChanges();
+        List<Change> changes = plannedChanges();
         if (changes.isEmpty()) {
             return StepState.done("no data");
         }
@@ -42,12 +43,12 @@ public final class ParkDataDirectory implements Step {
             return refusal.get();
         }
         if (!node.status().inactive()) {
-            return StepState.unknownUntil(StopMember.TITLE, changes);
+            return new StepState.UnknownUntil(StopMember.TITLE, "", changes);
         }
         return StepState.needed("has data", changes);
     }
 
-    List<String> plannedChanges() throws InterruptedException {
+    List<Change> plannedChanges() throws InterruptedException {
         return MemberStorage.filled(node, mark).stream()
                 .flatMap(storage -> storage.parkingChanges().stream())
                 .toList();

@@ -3,6 +3,7 @@ package dev.quorate.change.step.member;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.StorageProblem;
 import dev.quorate.change.step.host.Leftovers;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
@@ -50,7 +51,7 @@ public record ParkLeftovers(Node node, String token, ParkDataDirectory data) imp
         }
         return StepState.needed(
                 Leftovers.place(node) + " holds the data of another etcd: " + String.join(", ", found),
-                Stream.concat(Stream.of("stop " + node.service()), data.plannedChanges().stream())
+                Stream.concat(Stream.of(Change.of("stop " + node.service())), data.plannedChanges().stream())
                         .toList());
     }
 

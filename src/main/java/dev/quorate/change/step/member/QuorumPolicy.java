@@ -1,6 +1,7 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
@@ -27,6 +28,11 @@ public final class QuorumPolicy {
         /** {@code 2 of 3 voters, 2 needed}. */
         public String counted() {
             return QuorumPolicy.counted(votes);
+        }
+
+        /** The change {@code text}, with the votes for the summary of a plan. */
+        public Change change(String text) {
+            return new Change.VotingChange(text, votes.healthy(), votes.voters(), votes.needed());
         }
 
         /** Why the change is not allowed. */

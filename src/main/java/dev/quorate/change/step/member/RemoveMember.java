@@ -42,7 +42,8 @@ public record RemoveMember(JoiningMember leaving, RunningCluster cluster) implem
             QuorumPolicy.Decision leave = QuorumPolicy.mayLeave(
                     cluster.afterElection(client), found.get().id());
             return leave.allowed()
-                    ? StepState.needed("afterwards " + leave.counted(), List.of("member remove " + leaving.name()))
+                    ? StepState.needed(
+                            "afterwards " + leave.counted(), List.of(leave.change("member remove " + leaving.name())))
                     : leave.refusal();
         }
     }

@@ -138,7 +138,8 @@ public final class RestartMember extends InformedStep<StepState> {
         if (self.get().role() == Role.LEADER) {
             MoveLeader.change(state, self.get().name()).ifPresent(changes::add);
         }
-        changes.add(Change.of("restart " + node.service()));
+        Change restart = Change.of("restart " + node.service());
+        changes.add(restart);
         if (rules.soak().isPositive()) {
             changes.add(Change.of("its clients must use other members for some seconds"));
             changes.add(
@@ -153,6 +154,7 @@ public final class RestartMember extends InformedStep<StepState> {
                     .map(step -> StepState.waiting("%s (now %s)".formatted(why, stop.counted()), step))
                     .orElseGet(() -> stop.refusalOfOutage(why));
         }
+        changes.set(changes.indexOf(restart), stop.change(restart.text()));
         return StepState.needed("%s (meanwhile %s)".formatted(why, stop.counted()), changes);
     }
 

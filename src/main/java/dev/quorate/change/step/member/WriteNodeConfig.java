@@ -69,7 +69,7 @@ public final class WriteNodeConfig extends InformedStep<WriteNodeConfig.Found> {
         StepState state = wanted.isPresent() ? wanted.get().judge(found.file()) : StepState.done();
         List<Change> moves = new ArrayList<>();
         for (Path other : found.others()) {
-            moves.addAll(Change.all(aside(other).parkingChanges()));
+            moves.addAll(aside(other).parkingChanges());
         }
         if (moves.isEmpty()) {
             return state;

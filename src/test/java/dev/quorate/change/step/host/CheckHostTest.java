@@ -9,6 +9,7 @@ import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.StorageProblem;
 import dev.quorate.change.step.member.ParkLeftovers;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings.State;
@@ -202,9 +203,12 @@ class CheckHostTest {
                 .isEqualTo(StepState.needed(
                         "/var/lib/etcd holds the data of another etcd: member",
                         List.of(
-                                "stop etcd.service",
-                                "rename /var/lib/etcd to /var/lib/etcd.parked-now",
-                                "chown -R root:root /var/lib/etcd.parked-now, for root alone")));
+                                Change.of("stop etcd.service"),
+                                new Change.KeepingChange(
+                                        "rename /var/lib/etcd to /var/lib/etcd.parked-now",
+                                        "old data",
+                                        Path.of("/var/lib/etcd.parked-now")),
+                                Change.of("chown -R root:root /var/lib/etcd.parked-now, for root alone"))));
         step.apply();
         assertThat(host.changes())
                 .containsExactly("stop etcd.service", "rename /var/lib/etcd /var/lib/etcd.parked-now", "run " + giving);

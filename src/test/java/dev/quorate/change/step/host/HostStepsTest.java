@@ -147,7 +147,10 @@ class HostStepsTest {
                         StepState.Needed.class,
                         needed -> assertThat(needed.changes())
                                 .startsWith(
-                                        Change.of("rename /etc/default/etcd to /etc/default/etcd.parked-now"),
+                                        new Change.KeepingChange(
+                                                "rename /etc/default/etcd to /etc/default/etcd.parked-now",
+                                                "old data",
+                                                Path.of("/etc/default/etcd.parked-now")),
                                         Change.of("chown -R root:root /etc/default/etcd.parked-now, for root alone"),
                                         Change.added("name: etcd1")));
         step.apply();

@@ -303,14 +303,17 @@ class StepsTest {
         host.withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY).withService("etcd", State.RUNNING);
         Step step = new ParkDataDirectory(node(), "20261120T101112Z");
 
-        List<String> changes = List.of(
-                "rename /var/lib/etcd to /var/lib/etcd.parked-20261120T101112Z",
-                "chown -R root:root /var/lib/etcd.parked-20261120T101112Z, for root alone");
+        List<Change> changes = List.of(
+                new Change.KeepingChange(
+                        "rename /var/lib/etcd to /var/lib/etcd.parked-20261120T101112Z",
+                        "old data",
+                        Path.of("/var/lib/etcd.parked-20261120T101112Z")),
+                Change.of("chown -R root:root /var/lib/etcd.parked-20261120T101112Z, for root alone"));
         String giving = MemberStorage.giving(Path.of("/var/lib/etcd.parked-20261120T101112Z"))
                 .line();
         host.answering(giving, "");
 
-        assertThat(step.inspect()).isEqualTo(StepState.unknownUntil("stop member", changes));
+        assertThat(step.inspect()).isEqualTo(new StepState.UnknownUntil("stop member", "", changes));
         host.withService("etcd", State.STOPPED);
         assertThat(step.inspect()).isEqualTo(StepState.needed("has data", changes));
         step.apply();

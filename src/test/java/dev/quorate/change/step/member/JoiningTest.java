@@ -10,6 +10,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.node.JoiningMember;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.NodeSettings;
@@ -275,7 +276,9 @@ class JoiningTest {
         Step step = new RemoveMember(newcomer(3, 5), LivingMembers.living(cluster));
 
         assertThat(step.inspect())
-                .isEqualTo(StepState.needed("afterwards 3 of 3 voters, 2 needed", List.of("member remove etcd4")));
+                .isEqualTo(StepState.needed(
+                        "afterwards 3 of 3 voters, 2 needed",
+                        List.of(new Change.VotingChange("member remove etcd4", 3, 3, 2))));
         step.apply();
 
         assertThat(cluster.changes()).containsExactly("remove 4");
@@ -324,7 +327,9 @@ class JoiningTest {
                 new RemoveMember(newcomer(3, 5), LivingMembers.living(electing).with(patience));
 
         assertThat(step.inspect())
-                .isEqualTo(StepState.needed("afterwards 2 of 2 voters, 2 needed", List.of("member remove etcd4")));
+                .isEqualTo(StepState.needed(
+                        "afterwards 2 of 2 voters, 2 needed",
+                        List.of(new Change.VotingChange("member remove etcd4", 2, 2, 2))));
         step.apply();
 
         assertThat(electing.changes()).containsExactly("remove 4");

@@ -63,7 +63,8 @@ class RestartMemberTest {
 
         assertThat(restart("etcd1", threeLedBy(2)).inspect())
                 .isEqualTo(StepState.needed(
-                        "its unit changed (meanwhile 2 of 3 voters, 2 needed)", List.of("restart etcd")));
+                        "its unit changed (meanwhile 2 of 3 voters, 2 needed)",
+                        List.of(new Change.VotingChange("restart etcd", 2, 3, 2))));
     }
 
     @Test
@@ -75,7 +76,9 @@ class RestartMemberTest {
         assertThat(step.inspect())
                 .isEqualTo(StepState.needed(
                         "its unit changed (meanwhile 2 of 3 voters, 2 needed)",
-                        List.of(Change.varying("move-leader etcd3", "move-leader"), Change.of("restart etcd"))));
+                        List.of(
+                                Change.varying("move-leader etcd3", "move-leader"),
+                                new Change.VotingChange("restart etcd", 2, 3, 2))));
         step.apply();
 
         assertThat(cluster.changes()).containsExactly("move-leader 3");

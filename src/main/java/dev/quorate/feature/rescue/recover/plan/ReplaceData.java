@@ -32,11 +32,11 @@ final class ReplaceData implements Step {
     public StepState inspect() throws InterruptedException {
         return switch (data.progress()) {
             case REPLACED -> StepState.done("has its new data");
-            case NOTHING -> StepState.unknownUntil(RestoreData.TITLE, data.changes());
+            case NOTHING -> new StepState.UnknownUntil(RestoreData.TITLE, "", data.changes());
             case RESTORED ->
                 data.node().status().inactive()
                         ? StepState.needed("the new data is ready", data.changes())
-                        : StepState.unknownUntil(StopMember.TITLE, data.changes());
+                        : new StepState.UnknownUntil(StopMember.TITLE, "", data.changes());
         };
     }
 

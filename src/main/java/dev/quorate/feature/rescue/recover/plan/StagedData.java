@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.model.nodeconfig.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -118,13 +119,14 @@ final class StagedData {
     }
 
     /** The changes of {@link #replace}, as a plan shows them. */
-    List<String> changes() throws InterruptedException {
-        List<String> changes = new ArrayList<>();
+    List<Change> changes() throws InterruptedException {
+        List<Change> changes = new ArrayList<>();
         for (MemberStorage directory : directories()) {
             if (!state(directory).isEmpty()) {
-                changes.add("move the content of %s to %s".formatted(directory.path(), directory.parked()));
+                String move = "move the content of %s to %s".formatted(directory.path(), directory.parked());
+                changes.add(new Change.KeepingChange(move, "old data", directory.parked()));
             }
-            changes.add("move the restored data to " + directory.path());
+            changes.add(Change.of("move the restored data to " + directory.path()));
         }
         return changes;
     }

@@ -1,0 +1,154 @@
+package dev.quorate.change.view;
+
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.plan.Plan;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanProgress;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepOutcome;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Reports a running plan. A terminal gets one row, which is redrawn; only warnings, failures, notes and the result stay on
+ * the screen. Anything else gets the lines of {@link PlanProgress}.
+ */
+public final class ProgressLine implements PlanListener, AutoCloseable {
+
+    private static final Duration REDRAW_EVERY = Duration.ofSeconds(1);
+
+    /** A step that takes this long shows its own time, not that of the plan. */
+    private static final Duration LONG = Duration.ofSeconds(10);
+
+    private final Consumer<String> notes;
+    private final Optional<Consumer<String>> row;
+    private final Clock clock;
+    private final PlanProgress lines;
+    private final ExecutorService redrawing;
+    private final Map<Step, Instant> applying = new LinkedHashMap<>();
+    private List<Stage> stages = List.of();
+    private int reached;
+    private Instant start = Instant.EPOCH;
+
+    public ProgressLine(Invocation line, Clock clock) {
+        this(line::note, line.statusRow(), clock);
+    }
+
+    ProgressLine(Consumer<String> notes, Optional<Consumer<String>> row, Clock clock) {
+        this.notes = notes;
+        this.row = row;
+        this.clock = clock;
+        this.lines = new PlanProgress(notes, clock);
+        this.redrawing = Daemons.every(REDRAW_EVERY, "progress line", this::redraw);
+    }
+
+    synchronized void redraw() {
+        if (reached > 0) {
+            row.ifPresent(terminal -> terminal.accept("[%d/%d] %s".formatted(reached, stages.size(), activity())));
+        }
+    }
+
+    private String activity() {
+        String title = stages.get(reached - 1).title();
+        if (applying.isEmpty()) {
+            return "%s (%d s)".formatted(title, since(start).toSeconds());
+        }
+        String targets = applying.keySet().stream().map(Step::target).distinct().collect(Collectors.joining(", "));
+        String progress = applying.keySet().stream()
+                .flatMap(step -> step.progress().stream())
+                .map(text -> ", " + text)
+                .collect(Collectors.joining());
+        Duration longest = since(Collections.min(applying.values()));
+        return longest.compareTo(LONG) < 0
+                ? "%s on %s%s (%d s)"
+                        .formatted(title, targets, progress, since(start).toSeconds())
+                : "%s on %s: running for %d s%s".formatted(title, targets, longest.toSeconds(), progress);
+    }
+
+    private Duration since(Instant begin) {
+        return Duration.between(begin, clock.instant());
+    }
+
+    @Override
+    public synchronized void planStarted(Plan plan) {
+        lines.planStarted(plan);
+        stages = plan.stages();
+        reached = 0;
+        start = clock.instant();
+    }
+
+    @Override
+    public synchronized void stageStarted(Stage stage) {
+        lines.stageStarted(stage);
+        int skipped = stages.subList(reached, stages.size()).indexOf(stage);
+        reached += skipped + 1;
+        redraw();
+    }
+
+    @Override
+    public synchronized void stepApplying(Step step) {
+        if (row.isEmpty()) {
+            lines.stepApplying(step);
+        }
+        applying.put(step, clock.instant());
+        redraw();
+    }
+
+    @Override
+    public synchronized void stepFinished(StepOutcome outcome) {
+        applying.remove(outcome.step());
+        if (row.isPresent() && outcome.changed()) {
+            outcome.step().notes().forEach(note -> notes.accept(outcome.step().target() + ": " + note));
+        } else {
+            lines.stepFinished(outcome);
+        }
+        redraw();
+    }
+
+    @Override
+    public void targetLeftOut(StepOutcome outcome) {
+        lines.targetLeftOut(outcome);
+    }
+
+    @Override
+    public void stageFinished(Stage stage, List<StepOutcome> outcomes, Duration took) {
+        lines.stageFinished(stage, outcomes, took);
+    }
+
+    @Override
+    public void planFinished(PlanReport report, Duration took) {
+        erase();
+        lines.planFinished(report, took);
+    }
+
+    /** Reports a dry run that found nothing to do, as if the plan had been run. */
+    public void nothingToDo(PlanReport report) {
+        lines.nothingToDo(report);
+    }
+
+    private synchronized void erase() {
+        if (reached > 0) {
+            row.ifPresent(terminal -> terminal.accept(""));
+        }
+        reached = 0;
+    }
+
+    @Override
+    public void close() {
+        redrawing.shutdownNow();
+        lines.close();
+        erase();
+    }
+}

@@ -1,0 +1,112 @@
+package dev.quorate.change.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.plan.Plan;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanProgress;
+import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.testing.MovableClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ProgressLineTest {
+
+    private final MovableClock clock = new MovableClock(Instant.EPOCH);
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> rows = new ArrayList<>();
+
+    private static final class Work implements Step {
+        private final String title;
+        private final Runnable meanwhile;
+        private boolean done;
+
+        Work(String title, Runnable meanwhile) {
+            this.title = title;
+            this.meanwhile = meanwhile;
+        }
+
+        @Override
+        public String title() {
+            return title;
+        }
+
+        @Override
+        public String target() {
+            return "etcd1";
+        }
+
+        @Override
+        public StepState inspect() {
+            return done ? StepState.done() : StepState.needed("not yet");
+        }
+
+        @Override
+        public void apply() {
+            meanwhile.run();
+            done = true;
+        }
+
+        @Override
+        public List<String> notes() {
+            return List.of("after " + title);
+        }
+    }
+
+    @Test
+    void aTerminalGetsOneRowAndKeepsOnlyNotesAndTheResult() {
+        try (ProgressLine progress = new ProgressLine(notes::add, Optional.of(rows::add), clock)) {
+            run(progress, () -> {
+                clock.advance(Duration.ofSeconds(12));
+                progress.redraw();
+            });
+        }
+
+        assertThat(rows)
+                .containsSubsequence("[1/2] stop on etcd1 (0 s)", "[2/2] start on etcd1: running for 12 s")
+                .endsWith("");
+        assertThat(notes)
+                .containsExactly(
+                        "etcd1: after stop", "etcd1: after start", "restart: done, 2 steps made changes (12.0 s)");
+    }
+
+    @Test
+    void anythingElseGetsEveryLine() {
+        List<String> usual = new ArrayList<>();
+        try (PlanProgress before = new PlanProgress(usual::add, clock);
+                ProgressLine progress = new ProgressLine(notes::add, Optional.empty(), clock)) {
+            run(before, () -> {});
+            run(progress, () -> {});
+        }
+
+        assertThat(notes).isEqualTo(usual).anyMatch(line -> line.startsWith("stage 2 of 2: start"));
+    }
+
+    @Test
+    void aFailureStaysAndTheRowGoes() {
+        try (ProgressLine progress = new ProgressLine(notes::add, Optional.of(rows::add), clock)) {
+            assertThatThrownBy(() -> run(progress, () -> {
+                        throw OperatorException.of(ExitCode.ERROR, "no");
+                    }))
+                    .isInstanceOf(OperatorException.class);
+        }
+
+        assertThat(notes).last().asString().startsWith("start on etcd1: failed");
+        assertThat(rows).endsWith("");
+    }
+
+    private void run(PlanListener listener, Runnable whileStarting) {
+        List<Stage> stages = List.of(Stage.of(new Work("stop", () -> {})), Stage.of(new Work("start", whileStarting)));
+        new PlanRunner(clock, 1).run(new Plan("restart", "run it again", stages), listener);
+    }
+}
