@@ -501,10 +501,10 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     runbook)
-        kinds=('1=')
+        kinds=('1=live')
         ;;
     tree)
-        flags=(--depth --lines)
+        flags=(--depth --lines --list)
         kinds=('--depth=' '--lines=' '1=live')
         ;;
     defrag)

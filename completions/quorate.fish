@@ -363,9 +363,9 @@ function __quorate_at # what may stand at a place among the command words
             set -a __quorate_flags --file\t'the cluster file, instead of the one kept under its name' --hosts\t'hosts of a cluster that has no cluster file; one is enough' --ssh-user\t'with --hosts: the user for SSH' --unit\t'with --hosts: the unit that starts etcd, if it is not found' --sudo-password-file\t'takes the password for sudo on the hosts from the first line of this file' --sudo-password-env\t'takes the password for sudo on the hosts from this variable'
             set -a __quorate_kinds '--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live'
         case runbook
-            set -a __quorate_kinds '1='
+            set -a __quorate_kinds '1=live'
         case tree
-            set -a __quorate_flags --depth\t'maximum number of levels' --lines\t'maximum number of lines'
+            set -a __quorate_flags --depth\t'maximum number of levels' --lines\t'maximum number of lines' --list\t'lists only one level, in up to 1,000 lines by default, as ls does at a terminal'
             set -a __quorate_kinds '--depth=' '--lines=' '1=live'
         case defrag
             set -a __quorate_flags --cluster\t'defragments all endpoints of the member list instead of the session\'s' --rolling\t'plans the whole cluster: each member waits until the one before has caught up' --when\t'as --rolling, only members for which this holds: \'fragmented > 40% || free > 200MiB\'' --allow-outage\t'also where the cluster has no quorum meanwhile' --force\t'also where this release of etcd can corrupt data by it' --approve\t'runs without questions, but only the plan for which --dry-run printed this hash'

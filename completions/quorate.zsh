@@ -501,10 +501,10 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     runbook)
-        kinds=('1=')
+        kinds=('1=live')
         ;;
     tree)
-        flags=('--depth:maximum number of levels' '--lines:maximum number of lines')
+        flags=('--depth:maximum number of levels' '--lines:maximum number of lines' '--list:lists only one level, in up to 1,000 lines by default, as ls does at a terminal')
         kinds=('--depth=' '--lines=' '1=live')
         ;;
     defrag)

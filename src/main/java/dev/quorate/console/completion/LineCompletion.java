@@ -4,6 +4,8 @@ import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.CommandNode;
 import dev.quorate.console.line.Expectation;
 import dev.quorate.console.line.GlobalOptions;
+import dev.quorate.console.line.OtherWords;
+import dev.quorate.console.line.Word;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.ValueType;
@@ -32,6 +34,21 @@ public final class LineCompletion {
 
     /** How {@code line} may continue, in the order to be shown. */
     public Proposals propose(TypedLine line) {
+        List<Word> before = OtherWords.asCommand(line.before(), binder.catalog());
+        Proposals found =
+                proposeForCommand(new TypedLine(before, line.typed(), line.start(), line.quote(), line.part()));
+        boolean begun = before.isEmpty() && !line.typed().isEmpty();
+        return begun && found.list().isEmpty() ? Proposals.all(otherWords()).startingWith(line.typed()) : found;
+    }
+
+    /** They are proposed only where no command fits, so that Tab completes a command as early as without them. */
+    private List<Proposal> otherWords() {
+        return OtherWords.all(binder.catalog()).stream()
+                .map(other -> Proposal.of(other.word(), other.about()))
+                .toList();
+    }
+
+    private Proposals proposeForCommand(TypedLine line) {
         if (line.part().isPresent()) {
             return new PartCompletion(binder).propose(line.part().get(), line.before(), line.typed());
         }

@@ -6,6 +6,7 @@ import dev.quorate.console.line.Expectation;
 import dev.quorate.console.line.FilterWords;
 import dev.quorate.console.line.Lexer;
 import dev.quorate.console.line.LinePart;
+import dev.quorate.console.line.OtherWords;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.line.Usage;
 import dev.quorate.console.line.Word;
@@ -35,7 +36,7 @@ public final class LineHints {
         if (typed.get().part().isPresent()) {
             return missing(typed.get().part().get());
         }
-        Expectation expected = binder.expect(typed.get().before(), "");
+        Expectation expected = binder.expect(OtherWords.asCommand(typed.get().before(), binder.catalog()), "");
         if (expected.valueOf().isPresent()) {
             return "<" + expected.valueOf().get().type().placeholder() + ">";
         }
@@ -75,10 +76,10 @@ public final class LineHints {
     }
 
     private Optional<Word> unknown(SourceText line, int end) {
-        if (binds(line)) {
+        if (binds(line) || OtherWords.isStatement(line.words().getFirst()) || beginsOtherWord(line, end)) {
             return Optional.empty();
         }
-        List<Word> words = line.words();
+        List<Word> words = OtherWords.asCommand(line.words(), binder.catalog());
         for (int count = 1; count <= words.size(); count++) {
             Word word = words.get(count - 1);
             if (isDeadEnd(binder.expect(words.subList(0, count), ""))) {
@@ -87,6 +88,13 @@ public final class LineHints {
             }
         }
         return Optional.empty();
+    }
+
+    private boolean beginsOtherWord(SourceText line, int end) {
+        Word first = line.words().getFirst();
+        return first.end() == end
+                && OtherWords.all(binder.catalog()).stream()
+                        .anyMatch(other -> other.word().startsWith(first.text()));
     }
 
     private boolean binds(SourceText line) {

@@ -1,6 +1,7 @@
 package dev.quorate.console.help;
 
 import dev.quorate.console.line.Binder;
+import dev.quorate.console.line.OtherWords;
 import dev.quorate.console.run.LineInvocation;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
@@ -9,10 +10,12 @@ import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.Folding;
 import dev.quorate.kernel.output.Surface;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The commands {@code help} and {@code options}. {@code --help} and a group without a subcommand also run {@code help}. */
 public final class HelpCommands implements CommandGroup {
@@ -75,6 +78,7 @@ public final class HelpCommands implements CommandGroup {
             case "tasks" -> HelpText.tasks(Task.all(), width);
             default ->
                 group(topic, width)
+                        .or(() -> otherSpelling(topic, width))
                         .or(() -> task(topic, width))
                         .orElseGet(() -> HelpText.of(binder.get().place(topic), width));
         };
@@ -84,6 +88,23 @@ public final class HelpCommands implements CommandGroup {
         return topic.size() == 1 && !isCommand(topic.getFirst())
                 ? HelpText.group(binder.get().catalog(), topic.getFirst(), width)
                 : Optional.empty();
+    }
+
+    /** What a word such as {@code backup} or {@code let} stands for, and the help of that command. */
+    private Optional<List<String>> otherSpelling(List<String> topic, int width) {
+        return OtherWords.all(binder.get().catalog()).stream()
+                .filter(other -> topic.equals(List.of(other.word())))
+                .findFirst()
+                .map(other -> Stream.of(
+                                Folding.fold(other.word() + ": " + other.about() + ".", width),
+                                task(topic, width)
+                                        .map(task -> Stream.concat(Stream.of(""), task.stream())
+                                                .toList())
+                                        .orElse(List.<String>of()),
+                                List.of(""),
+                                HelpText.of(binder.get().place(other.command()), width))
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     /** A command of the same name comes first. */

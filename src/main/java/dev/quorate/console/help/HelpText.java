@@ -44,7 +44,6 @@ final class HelpText {
     static List<String> groups(CommandCatalog catalog, int width) {
         HelpText help = new HelpText(width);
         help.lines.add("quorate " + VersionCommands.own() + ", the console for etcd clusters");
-        help.section("Groups of commands");
         catalog.listedByGroup()
                 .forEach((group, commands) -> help.row(
                         group,
@@ -53,7 +52,7 @@ final class HelpText {
                                 .distinct()
                                 .collect(Collectors.joining(", ")),
                         GROUP_COLUMN));
-        help.section("More");
+        help.lines.add("");
         help.row("help tasks", "shows what to type for common tasks, or if the quorum is lost", GROUP_COLUMN);
         help.row("help NAME", "shows a group or a command; also help all, help options", GROUP_COLUMN);
         return help.lines;
@@ -145,6 +144,10 @@ final class HelpText {
             lines.add("");
             lines.add("Also: " + String.join(", ", command.aliases()));
         }
+        LookAlikes.of(command).ifPresent(alike -> {
+            section("Which one to use");
+            alike.forEach(one -> row(one.words(), one.when(), LookAlikes.COLUMN));
+        });
         arguments(command.arguments());
         if (command.flags().stream().anyMatch(flag -> !flag.hidden())) {
             section("Flags");

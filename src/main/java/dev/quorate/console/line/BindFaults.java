@@ -45,6 +45,10 @@ public final class BindFaults {
         if (group.first(word.text()).isPresent()) {
             return new BindException(word, message, "did you mean " + word.text() + "?");
         }
+        List<String> longer = endingWith(group, word.text());
+        if (!longer.isEmpty()) {
+            return new BindException(word, message, "did you mean " + String.join(" or ", longer) + "?");
+        }
         Optional<String> nearest = Nearest.to(word.text(), known);
         if (nearest.isPresent()) {
             return new BindException(word, message, "did you mean " + under(group, nearest.get()) + "?");
@@ -53,6 +57,14 @@ public final class BindFaults {
             return new BindException(word, message, "help lists the commands");
         }
         return new BindException(word, message, group.path() + " has " + String.join(", ", known));
+    }
+
+    /** The commands below {@code group} whose last word is {@code word}: {@code host logs} for {@code logs}. */
+    private static List<String> endingWith(CommandNode group, String word) {
+        return group.commands().stream()
+                .filter(command -> !command.hidden() && command.words().endsWith(" " + word))
+                .map(CommandSpec::words)
+                .toList();
     }
 
     private static String under(CommandNode group, String word) {

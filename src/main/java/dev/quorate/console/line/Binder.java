@@ -8,6 +8,7 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.TypedWords;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.session.SettingName;
 import dev.quorate.session.SettingValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,6 +48,20 @@ public final class Binder {
                     "leave out the &");
         }
         return bound;
+    }
+
+    /** Like {@link #bind}, for a line whose result a person reads. Flags of {@code get}, or a format, leave {@code ls} as it is. */
+    public ParsedLine bindAtTerminal(SourceText line) throws BindException {
+        ParsedLine usual = bind(line);
+        Optional<SourceText> other = LegacySpellings.atTerminal(line);
+        if (other.isEmpty() || usual.settings().find(SettingName.WRITE_OUT).isPresent()) {
+            return usual;
+        }
+        try {
+            return usual.command().words().equals("help") ? usual : bindAsSpelled(other.get());
+        } catch (BindException _) {
+            return usual;
+        }
     }
 
     /** The options the program was started with, or empty if {@code line} contains more than options. */

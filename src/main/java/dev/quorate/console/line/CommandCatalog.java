@@ -56,10 +56,10 @@ public final class CommandCatalog {
                 : Optional.empty();
     }
 
-    /** The commands that help lists, under their headings, both in the order they were declared. */
+    /** The commands that help lists, in the order they were declared, under the headings of {@link HelpGroups}. */
     public Map<String, List<CommandSpec>> listedByGroup() {
         Map<String, List<CommandSpec>> groups = new LinkedHashMap<>();
-        for (CommandSpec command : commands()) {
+        for (CommandSpec command : HelpGroups.sorted(commands())) {
             if (!command.hidden()) {
                 groups.computeIfAbsent(command.group(), heading -> new ArrayList<>())
                         .add(command);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,7 @@ public final class LegacySpellings {
             "update", "put KEY VALUE writes a key, new or not",
             "exec-watch", "watch KEY -- COMMAND runs a command for each event",
             "migrate", "etcd 3.5 and newer keep no keys of version 2; etcdctl 3.4 migrates them",
+            "keys", "ls lists one level of keys, and get '' --prefix --keys-only all of them",
             "import", "make-mirror copies keys from cluster to cluster");
 
     /** The first words of etcdctl's commands. */
@@ -99,6 +101,34 @@ public final class LegacySpellings {
         String program =
                 line.words().get(line.words().size() - words.size() - 1).text();
         return Optional.of(new Rewritten(line.saying(words), program + " need not be typed here"));
+    }
+
+    /** The spellings that run with the commands of {@code catalog}. */
+    static Stream<OtherWords.Other> known(CommandCatalog catalog) {
+        return TODAY.keySet().stream()
+                .flatMap(word -> today(word, catalog).stream()
+                        .map(today -> new OtherWords.Other(word, about(today), today.words())));
+    }
+
+    private static String about(Spelling today) {
+        return today.equals(LIST)
+                ? "Lists one level of keys with their sizes at a terminal; otherwise short for " + today.shown()
+                : "Short for " + today.shown();
+    }
+
+    /** {@code words}, an incomplete line, with the words of the current command. */
+    static List<Word> begun(List<Word> words, CommandCatalog catalog) {
+        return today(words.getFirst().text(), catalog)
+                .map(today -> replace(words, new Spelling(today.words(), null, List.of())))
+                .orElse(words);
+    }
+
+    /** What {@code line} means at a terminal, if that differs: {@code ls} lists one level there. */
+    static Optional<SourceText> atTerminal(SourceText line) {
+        Word first = line.words().getFirst();
+        return first.text().equals("ls") && !first.data() && line.parts().isEmpty()
+                ? Optional.of(line.saying(replace(line.words(), Spelling.of("tree --list"))))
+                : Optional.empty();
     }
 
     private static Optional<Spelling> today(String word, CommandCatalog catalog) {

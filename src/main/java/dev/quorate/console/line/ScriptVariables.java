@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The variables of a script that are known before it runs. At the prompt, a dollar sign is an ordinary character.
+ * The variables of a script that are known before it runs. At the prompt, they are those that {@code let} has set.
  */
 public final class ScriptVariables {
 

@@ -58,6 +58,11 @@ public record SourceText(
         return new SourceText(words, text, input, inputReshaped, openInput, parts, true, afterShell);
     }
 
+    /** A line that begins as this one and stands for all of {@code whole}, such as a block of statements. */
+    public SourceText spanning(String whole) {
+        return new SourceText(words, whole);
+    }
+
     /** The same, with other words. */
     public SourceText saying(List<Word> others) {
         return new SourceText(others, text, input, inputReshaped, openInput, parts, background, afterShell);

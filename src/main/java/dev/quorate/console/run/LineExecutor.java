@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /**
  * Runs lines, wherever they come from: binds the line, applies its options to the session, checks protection, runs the
@@ -86,7 +87,7 @@ public final class LineExecutor {
     public Outcome execute(SourceText line, Streams streams) {
         ParsedLine bound;
         try {
-            bound = binder.bind(line);
+            bound = streams.surface().terminal() ? binder.bindAtTerminal(line) : binder.bind(line);
         } catch (BindException e) {
             return report(e.asFailure(), streams, sessions.current());
         }
@@ -108,6 +109,17 @@ public final class LineExecutor {
             return new Outcome(BrokenPipeException.STATUS, true);
         } catch (Throwable thrown) {
             return report(reporter.explain(thrown), streams, session);
+        }
+    }
+
+    /** Runs {@code lines}, which use {@link #run}, and reports their failure on {@code streams}. */
+    public Outcome reporting(Streams streams, Callable<Outcome> lines) {
+        try {
+            return lines.call();
+        } catch (LeaveException e) {
+            return new Outcome(e.status(), true);
+        } catch (Throwable thrown) {
+            return report(reporter.explain(thrown), streams, sessions.current());
         }
     }
 

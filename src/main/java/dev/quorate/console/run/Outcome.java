@@ -12,7 +12,7 @@ import dev.quorate.base.failure.Refusal;
  */
 public record Outcome(int status, boolean leave, boolean loginRefused) {
 
-    static final Outcome DONE = new Outcome(0, false);
+    public static final Outcome DONE = new Outcome(0, false);
 
     public Outcome(int status, boolean leave) {
         this(status, leave, false);

@@ -21,6 +21,7 @@ public enum CompletionKind {
     CERTIFICATE,
     SNAPSHOT,
     SETTING,
+    RUNBOOK,
     KUBE_RESOURCE,
     KUBE_OBJECT,
     KUBE_NAMESPACE,

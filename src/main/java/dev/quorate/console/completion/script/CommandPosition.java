@@ -108,6 +108,7 @@ record CommandPosition(String path, List<Entry> words, List<String> also, List<E
                     CERTIFICATE,
                     SNAPSHOT,
                     SETTING,
+                    RUNBOOK,
                     COMMAND -> "live";
         };
     }

@@ -4,9 +4,12 @@ import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CompletionKind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The commands that say how to repair a broken cluster.
@@ -23,6 +26,13 @@ public record RecoverFeature(SharedServices shared, Function<String, Optional<La
                 new RecoverCommands(clusters, collector(), archive(), shared.auditor()),
                 new RunbookCommands(),
                 new TimelineCommands(shared.home(), shared.sessions(), shared.clock()));
+    }
+
+    @Override
+    public Map<CompletionKind, Supplier<List<String>>> names() {
+        return Map.of(
+                CompletionKind.RUNBOOK,
+                () -> Runbook.all().stream().map(Runbook::name).toList());
     }
 
     private EvidenceArchive archive() {

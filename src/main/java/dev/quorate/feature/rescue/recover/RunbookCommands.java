@@ -6,6 +6,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import java.util.List;
@@ -15,8 +16,10 @@ import java.util.stream.Collectors;
 /** {@code runbook}. */
 final class RunbookCommands implements CommandGroup {
 
-    private static final Argument<Optional<String>> NAME =
-            Argument.optional("name", ValueTypes.TEXT.named("name"), "name of the runbook; without it, lists them all");
+    private static final Argument<Optional<String>> NAME = Argument.optional(
+            "name",
+            ValueTypes.TEXT.named("name").completing(CompletionKind.RUNBOOK),
+            "name of the runbook; without it, lists them all");
 
     @Override
     public List<CommandSpec> commands() {
