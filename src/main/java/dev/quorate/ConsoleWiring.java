@@ -31,6 +31,7 @@ import dev.quorate.console.run.ScreenCommands;
 import dev.quorate.console.run.SecretReferences;
 import dev.quorate.console.run.ShellEscape;
 import dev.quorate.console.script.LineChecker;
+import dev.quorate.console.script.PromptStatements;
 import dev.quorate.console.script.ScriptCommands;
 import dev.quorate.console.script.ScriptReader;
 import dev.quorate.console.script.ScriptRunner;
@@ -184,6 +185,7 @@ final class ConsoleWiring {
                 questions,
                 recording.get(),
                 jobs,
+                new PromptStatements(this::scriptReader, this::scriptRunner, shared.environment()),
                 shared.clock(),
                 shared.environment());
         return new ReplRunner(executor(), completion.assistance(), history.get(), services);

@@ -17,8 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A typed line as a script has it. A dollar sign, which begins a variable only in scripts, is escaped, and each secret
- * becomes a variable of the environment.
+ * A typed line as a script has it. Each secret becomes a variable of the environment.
  *
  * @param text may have several lines
  * @param secrets the names of the variables that hold its secrets
@@ -35,9 +34,8 @@ record RecordedText(String text, List<String> secrets) {
      */
     static RecordedText of(SourceText line, String shown, boolean secretInput, int firstSecret) {
         List<String> secrets = new ArrayList<>();
-        String typed = escaped(shown);
-        List<SourceText> lines = Lexer.lex(typed).lines();
-        Matcher hidden = Pattern.compile(Pattern.quote(Secrecy.HIDDEN)).matcher(typed);
+        List<SourceText> lines = Lexer.lex(shown).lines();
+        Matcher hidden = Pattern.compile(Pattern.quote(Secrecy.HIDDEN)).matcher(shown);
         String text = hidden.replaceAll(match -> {
             secrets.add("SECRET_" + (firstSecret + secrets.size()));
             boolean shell = lines.stream()
@@ -53,7 +51,8 @@ record RecordedText(String text, List<String> secrets) {
         return new RecordedText(withDocument(text, line.input()), List.copyOf(secrets));
     }
 
-    private static String escaped(String text) {
+    /** {@code text} with a backslash before each dollar sign that would begin a variable in a script. */
+    static String escaped(String text) {
         Lexed script = Lexer.lex(text, NONE);
         Stream<Position> variables =
                 script.lines().stream().flatMap(line -> line.open().stream()).map(OpenVariable::position);

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,9 @@ public final class Recording {
 
     private volatile @Nullable Path file;
     private int secrets;
+
+    /** @param variables whether a dollar sign in {@code line} began a variable, as it does in a script */
+    public record Typed(SourceText line, boolean variables) {}
 
     /**
      * @param safeText writes lines without their secrets
@@ -78,11 +82,18 @@ public final class Recording {
     }
 
     /**
-     * Runs {@code line} and adds it to the recording, if there is one. A job or a line that failed is added as a comment.
+     * Runs {@code line} and adds it to the recording, if there is one. A job, a line that failed, and one that went on
+     * until the operator ended it are added as comments: the script would not get past them.
      *
      * @param error receives the reason if the recording cannot go on
      */
     public Outcome of(SourceText line, Streams.Talk error, Supplier<Outcome> run) {
+        return of(new Typed(line, false), error, run, () -> false);
+    }
+
+    /** @param endedByOperator asked after the line has run */
+    public Outcome of(Typed typed, Streams.Talk error, Supplier<Outcome> run, BooleanSupplier endedByOperator) {
+        SourceText line = typed.line();
         if (file == null) {
             return run.get();
         }
@@ -93,7 +104,13 @@ public final class Recording {
         Path to = file;
         if (to != null && !outcome.leave()) {
             try {
-                PrivateFiles.append(to, added(line, shown, secretInput, outcome));
+                PrivateFiles.append(
+                        to,
+                        added(
+                                line,
+                                typed.variables() ? shown : RecordedText.escaped(shown),
+                                secretInput,
+                                leftOut(line, outcome, endedByOperator)));
             } catch (IOException e) {
                 file = null;
                 error.line("the recording has ended, as " + to + " cannot be written: " + e.getMessage());
@@ -109,18 +126,28 @@ public final class Recording {
                 .isPresent();
     }
 
-    private String added(SourceText line, String shown, boolean secretInput, Outcome outcome) {
+    /** Why {@code line} must not run again, if so. */
+    private static Optional<String> leftOut(SourceText line, Outcome outcome, BooleanSupplier endedByOperator) {
+        if (!outcome.succeeded()) {
+            return Optional.of("Failed with status " + outcome.status());
+        }
+        if (line.background()) {
+            return Optional.of("Started in the background");
+        }
+        return endedByOperator.getAsBoolean()
+                ? Optional.of("Ran until it was ended at the terminal")
+                : Optional.empty();
+    }
+
+    private String added(SourceText line, String shown, boolean secretInput, Optional<String> leftOut) {
         RecordedText recorded = RecordedText.of(line, shown, secretInput, secrets + 1);
         secrets += recorded.secrets().size();
         StringBuilder text = new StringBuilder();
         recorded.secrets().forEach(name -> text.append("# Needs a secret in the environment: export " + name + "\n"));
-        if (outcome.succeeded() && !line.background()) {
+        if (leftOut.isEmpty()) {
             text.append(recorded.text()).append('\n');
         } else {
-            text.append(
-                    outcome.succeeded()
-                            ? "# Started in the background:\n"
-                            : "# Failed with status " + outcome.status() + ":\n");
+            text.append("# " + leftOut.get() + ":\n");
             recorded.text().lines().forEach(each -> text.append("#   " + each + "\n"));
         }
         return text.toString();

@@ -6,6 +6,7 @@ import dev.quorate.console.line.ScriptVariables;
 import dev.quorate.kernel.output.RawText;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -24,6 +25,11 @@ public final class ScriptEnvironment {
     /** Runs {@code lines} with the variables in {@code values}, which may change meanwhile. */
     public static <T> T during(Map<String, String> values, Callable<T> lines) throws Exception {
         return ScopedValue.where(SCRIPT, values).call(lines::call);
+    }
+
+    /** Like {@link #during}, for a line that reports its own failure. */
+    public static Outcome with(Map<String, String> values, Supplier<Outcome> line) {
+        return ScopedValue.where(SCRIPT, values).call(line::get);
     }
 
     /** Adds the variables to {@code environment}, in which the shell runs {@code text}. */

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Reads scripts. The whole text is read and checked, and all its errors are reported, before any line of it runs. */
 public final class ScriptReader {
@@ -58,6 +59,17 @@ public final class ScriptReader {
     /** Like {@link #readFile}, for a text. */
     public Script read(String name, String text, ScriptVariables variables, Streams.Talk error) {
         return read(name, text, List.of(), variables, error);
+    }
+
+    /** Like {@link #readFile}, for statements that are typed at the prompt, where the variables {@code set} have values. */
+    Script readTyped(String text, Set<String> set, ScriptVariables variables, Streams.Talk error) {
+        Scope scope = Scope.first();
+        set.forEach(name -> scope.set(name, Scope.UNKNOWN));
+        ScriptFaults faults = new ScriptFaults();
+        Script script = new Reading(syntax, variables, faults, new ScriptLimits()).read("input", text, List.of());
+        new ScriptChecker(lines, faults).check(script, scope);
+        faults.refuse(script.name(), error);
+        return script;
     }
 
     private Script read(String name, String text, List<Path> files, ScriptVariables variables, Streams.Talk error) {

@@ -62,6 +62,14 @@ final class ScriptRun {
         tally.failIfAnyFailed(script.name());
     }
 
+    /** The variables that have a value by now, without {@code $status}. */
+    Map<String, String> values() {
+        Map<String, String> values = new HashMap<>(variables);
+        values.keySet().removeAll(missing);
+        values.remove(StatementParser.STATUS);
+        return values;
+    }
+
     private void run(Script script, List<Statement> block) {
         for (Statement statement : block) {
             switch (statement) {
@@ -153,10 +161,14 @@ final class ScriptRun {
     }
 
     private void let(Script script, Statement.Let let) {
-        Optional<String> value = attempt(script, let.source(), () -> fitting(let.name(), value(let.value())));
-        set(let.name(), value.orElse(""));
-        if (value.isEmpty()) {
-            missing.add(let.name());
+        Optional<String> value = Optional.empty();
+        try {
+            value = attempt(script, let.source(), () -> fitting(let.name(), value(let.value())));
+        } finally {
+            set(let.name(), value.orElse(""));
+            if (value.isEmpty()) {
+                missing.add(let.name());
+            }
         }
     }
 

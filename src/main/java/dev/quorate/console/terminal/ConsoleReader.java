@@ -129,7 +129,7 @@ final class ConsoleReader extends LineReaderImpl {
     }
 
     private boolean isUnfinished(String line) {
-        return fence.guard(() -> Lexer.lexTyped(line).unfinished().isPresent(), false);
+        return fence.guard(() -> LineParser.isUnfinished(Lexer.lexTyped(line)), false);
     }
 
     /** Ignores {@code pattern}, which is always {@code null}: JLine's prompt patterns are not used. */
@@ -321,6 +321,19 @@ final class ConsoleReader extends LineReaderImpl {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Also inserts the text that is already waiting. Without bracketed paste, a terminal sends a paste as keys, and the
+     * whole line would be copied and drawn again for each of them.
+     */
+    @Override
+    protected boolean selfInsert() {
+        boolean inserted = super.selfInsert();
+        if (!overTyping) {
+            buf.write(WaitingText.take(bindingReader));
+        }
+        return inserted;
     }
 
     @Override

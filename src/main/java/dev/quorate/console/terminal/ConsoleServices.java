@@ -3,6 +3,7 @@ package dev.quorate.console.terminal;
 import dev.quorate.console.jobs.Jobs;
 import dev.quorate.console.recording.Recording;
 import dev.quorate.console.run.ActiveQuestions;
+import dev.quorate.console.script.PromptStatements;
 import dev.quorate.session.Protection;
 import dev.quorate.session.Sessions;
 import java.time.Clock;
@@ -17,6 +18,7 @@ import java.util.Map;
  * @param questions are asked at the terminal while the console runs
  * @param recording keeps the lines of the console, if the operator asked for it
  * @param jobs the lines that run in the background
+ * @param statements runs {@code let}, {@code if} and {@code for}, and keeps their variables
  * @param clock for the days that the client certificate has left
  * @param environment variables of the process, for {@code TERM} and {@code NO_COLOR}
  */
@@ -27,6 +29,7 @@ public record ConsoleServices(
         ActiveQuestions questions,
         Recording recording,
         Jobs jobs,
+        PromptStatements statements,
         Clock clock,
         Map<String, String> environment) {
 

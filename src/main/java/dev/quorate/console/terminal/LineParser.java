@@ -1,7 +1,9 @@
 package dev.quorate.console.terminal;
 
 import dev.quorate.console.completion.TypedLine;
+import dev.quorate.console.line.Lexed;
 import dev.quorate.console.line.Lexer;
+import dev.quorate.console.script.PromptStatements;
 import java.util.List;
 import java.util.Optional;
 import org.jline.reader.CompletingParsedLine;
@@ -67,7 +69,7 @@ final class LineParser implements Parser {
     @Override
     public Line parse(String line, int cursor, ParseContext context) throws SyntaxError {
         if (context == ParseContext.ACCEPT_LINE) {
-            if (fence.guard(() -> Lexer.lex(line).unfinished().isPresent(), false)) {
+            if (fence.guard(() -> isUnfinished(Lexer.lex(line)), false)) {
                 throw new EOFError(-1, -1, "unfinished");
             }
         }
@@ -78,5 +80,10 @@ final class LineParser implements Parser {
         TypedLine typed = fence.guard(() -> TypedLine.of(line.substring(0, cursor)), Optional.<TypedLine>empty())
                 .orElse(null);
         return new Line(line, cursor, typed);
+    }
+
+    /** Whether more lines must follow: a quote is open, or a block has no {@code end} yet. */
+    static boolean isUnfinished(Lexed typed) {
+        return typed.unfinished().isPresent() || PromptStatements.leaveBlockOpen(typed.lines());
     }
 }

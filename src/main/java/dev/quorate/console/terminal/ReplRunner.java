@@ -9,10 +9,12 @@ import dev.quorate.console.line.Lexed;
 import dev.quorate.console.line.Lexer;
 import dev.quorate.console.line.ParsedLine;
 import dev.quorate.console.line.SourceText;
+import dev.quorate.console.recording.Recording;
 import dev.quorate.console.run.InteractiveConsole;
 import dev.quorate.console.run.LineExecutor;
 import dev.quorate.console.run.Outcome;
 import dev.quorate.console.run.Streams;
+import dev.quorate.console.script.PromptStatements;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.Effect;
@@ -25,6 +27,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
@@ -76,6 +79,7 @@ public final class ReplRunner implements InteractiveConsole {
         private final PasteGuard pastes;
         private final Fence fence = assistance.fence();
         private final Jobs jobs = surroundings.jobs();
+        private final PromptStatements statements = surroundings.statements();
         private final UnfinishedLines unfinished =
                 new UnfinishedLines(QuorateHome.of(surroundings.environment()).running(), fence);
         private final OwnCertificate certificate = new OwnCertificate();
@@ -207,25 +211,32 @@ public final class ReplRunner implements InteractiveConsole {
                 TerminalText.line(terminal, "not run: *** stands for what the history does not keep; type it again");
                 return new Outcome(ExitCode.BAD_ARGUMENTS.status(), false);
             }
-            Lexed lexed = Lexer.lexTyped(typed);
+            Lexed plain = Lexer.lexTyped(typed);
+            if (plain.faults().isEmpty() && PromptStatements.areAmong(plain.lines())) {
+                return pastes.allows(typed, plain.lines()) ? runStatements(typed, plain) : Outcome.DONE;
+            }
+            Optional<Lexed> filled = plain.faults().isEmpty() ? statements.filled(typed) : Optional.empty();
+            Lexed lexed = filled.orElse(plain);
             Optional<Outcome> refused = executor.refuse(lexed, text -> TerminalText.line(terminal, text));
             if (refused.isPresent()) {
                 sayThatNoneWasRun(lexed.lines().size());
                 return refused.get();
             }
             List<SourceText> lines = lexed.lines();
-            return pastes.allows(typed, lines) ? runAll(lines) : new Outcome(ExitCode.OK.status(), false);
+            return pastes.allows(typed, lines)
+                    ? runAll(lines, filled.isPresent())
+                    : new Outcome(ExitCode.OK.status(), false);
         }
 
         /** Runs lines that were typed or pasted together, until one fails. */
-        private Outcome runAll(List<SourceText> typed) {
+        private Outcome runAll(List<SourceText> typed, boolean variables) {
             Outcome outcome = new Outcome(ExitCode.OK.status(), false);
             for (int index = 0; index < typed.size(); index++) {
                 SourceText line = typed.get(index);
                 if (typed.size() > 1) {
                     TerminalText.line(terminal, look.choose("› ", "> ") + line.text());
                 }
-                outcome = runOne(line);
+                outcome = runOne(line, variables);
                 int left = typed.size() - index - 1;
                 if (outcome.leave() || !outcome.succeeded() && left > 0) {
                     sayWhatWasNotRun(left);
@@ -247,18 +258,37 @@ public final class ReplRunner implements InteractiveConsole {
             }
         }
 
-        private Outcome runOne(SourceText line) {
-            LineStreams lineStreams = new LineStreams(terminal, look, surroundings.environment());
-            Streams streams = lineStreams.streams(questions, surroundings.questions(), look);
-            running = Optional.of(lineStreams);
+        private Outcome runStatements(String typed, Lexed lexed) {
+            SourceText whole = lexed.lines().getFirst().spanning(typed.strip());
+            return inForeground(
+                    whole,
+                    (streams, own) -> surroundings
+                            .recording()
+                            .of(
+                                    new Recording.Typed(whole, true),
+                                    streams.error(),
+                                    () -> statements.run(typed, streams),
+                                    own::endedByOperator));
+        }
+
+        /** @param variables whether the values of variables were put into it */
+        private Outcome runOne(SourceText line, boolean variables) {
             Runnable ended = isLongChange(line) ? remember(line) : () -> {};
-            Outcome outcome =
-                    new Foreground(terminal, history.safe(line.text()), lineStreams).run(() -> execute(line, streams));
-            running = Optional.empty();
+            Outcome outcome = inForeground(line, (streams, own) -> execute(line, variables, streams, own));
             // Only a signal that ends the console interrupts this thread.
             if (!Thread.currentThread().isInterrupted()) {
                 ended.run();
             }
+            return outcome;
+        }
+
+        private Outcome inForeground(SourceText line, BiFunction<Streams, LineStreams, Outcome> run) {
+            LineStreams lineStreams = new LineStreams(terminal, look, surroundings.environment());
+            Streams streams = lineStreams.streams(questions, surroundings.questions(), look);
+            running = Optional.of(lineStreams);
+            Outcome outcome = new Foreground(terminal, history.safe(line.text()), lineStreams)
+                    .run(() -> run.apply(streams, lineStreams));
+            running = Optional.empty();
             passwords.ended(outcome);
             return outcome;
         }
@@ -276,7 +306,7 @@ public final class ReplRunner implements InteractiveConsole {
         }
 
         /** An invalid line is reported at once, even if it was meant as a job. */
-        private Outcome execute(SourceText typed, Streams streams) {
+        private Outcome execute(SourceText typed, boolean variables, Streams streams, LineStreams own) {
             Optional<ParsedLine> parsed = executor.parsed(typed);
             SourceText line =
                     parsed.filter(bound -> bound.get(ConsoleFlags.BACKGROUND)).isPresent()
@@ -285,16 +315,18 @@ public final class ReplRunner implements InteractiveConsole {
             Optional<CommandSpec> command = parsed.map(ParsedLine::command);
             Supplier<Outcome> run = line.background() && command.isPresent()
                     ? () -> startJob(line, streams)
-                    : () -> executor.execute(line, streams);
+                    : () -> statements.withVariables(() -> executor.execute(line, streams));
             return command.filter(JobCommands::actsOnJob).isPresent()
                     ? run.get()
-                    : surroundings.recording().of(line, streams.error(), run);
+                    : surroundings
+                            .recording()
+                            .of(new Recording.Typed(line, variables), streams.error(), run, own::endedByOperator);
         }
 
         private Outcome startJob(SourceText line, Streams streams) {
             Runnable ended = remember(line);
             int number = jobs.start(history.safe(line.text()), streams.surface(), own -> {
-                Outcome outcome = executor.execute(line, own);
+                Outcome outcome = statements.withVariables(() -> executor.execute(line, own));
                 ended.run();
                 return outcome;
             });

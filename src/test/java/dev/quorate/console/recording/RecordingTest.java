@@ -122,6 +122,19 @@ class RecordingTest {
     }
 
     @Test
+    void aLineThatTheOperatorHadToEndIsAComment() throws IOException {
+        recording.start(file);
+
+        recording.of(
+                new Recording.Typed(Lexer.lex("top").lines().getFirst(), false),
+                notes::add,
+                () -> new Outcome(0, false),
+                () -> true);
+
+        assertThat(Files.readString(file)).endsWith("# Ran until it was ended at the terminal:\n#   top\n");
+    }
+
+    @Test
     void overwritesNothing() throws IOException {
         Files.writeString(file, "precious");
 

@@ -4,12 +4,15 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.base.time.WorkingClock;
 import dev.quorate.console.completion.CompletionSource;
 import dev.quorate.console.completion.LineCompletion;
 import dev.quorate.console.completion.LineHints;
 import dev.quorate.console.completion.Proposal;
 import dev.quorate.console.completion.Proposals;
+import dev.quorate.console.condition.Conditions;
+import dev.quorate.console.condition.FakeFacts;
 import dev.quorate.console.history.History;
 import dev.quorate.console.jobs.JobCommands;
 import dev.quorate.console.jobs.Jobs;
@@ -17,6 +20,7 @@ import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.SafeText;
 import dev.quorate.console.recording.Recording;
+import dev.quorate.console.recording.RecordingCommands;
 import dev.quorate.console.repeat.EveryCommands;
 import dev.quorate.console.run.ActiveQuestions;
 import dev.quorate.console.run.AuditTrail;
@@ -29,6 +33,10 @@ import dev.quorate.console.run.ScreenCommands;
 import dev.quorate.console.run.SecretReferences;
 import dev.quorate.console.run.ShellEscape;
 import dev.quorate.console.run.StandardStreams;
+import dev.quorate.console.script.LineChecker;
+import dev.quorate.console.script.PromptStatements;
+import dev.quorate.console.script.ScriptReader;
+import dev.quorate.console.script.ScriptRunner;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
@@ -109,8 +117,14 @@ final class FakeConsole {
         ActiveQuestions questions =
                 new ActiveQuestions(StandardStreams.open(environment).questions(), working);
         Jobs jobs = new Jobs(() -> sessions, questions, working);
+        Recording recording =
+                new Recording(sessions, clock, () -> new SafeText(lines.get().catalog()), line -> line);
         Binder binder = new Binder(new CommandCatalog(Stream.of(
-                        commands(), every.commands(), new JobCommands(jobs).commands(), new ScreenCommands().commands())
+                        commands(),
+                        every.commands(),
+                        new JobCommands(jobs).commands(),
+                        new ScreenCommands().commands(),
+                        new RecordingCommands(recording).commands())
                 .flatMap(List::stream)
                 .toList()));
         lines.set(binder);
@@ -137,12 +151,26 @@ final class FakeConsole {
                                 FakeConsole::health,
                                 protection,
                                 questions,
-                                new Recording(sessions, clock, () -> text, line -> line),
+                                recording,
                                 jobs,
+                                statements(
+                                        executor,
+                                        new LineChecker(binder, () -> false, SecretReferences.in(environment)),
+                                        sessions,
+                                        text),
                                 clock,
                                 environment))
                 .run();
         System.exit(status);
+    }
+
+    private static PromptStatements statements(
+            LineExecutor executor, LineChecker lines, Sessions sessions, SafeText text) {
+        Conditions conditions = new Conditions(new FakeFacts(), Clock.systemUTC(), Sleeper.real());
+        return new PromptStatements(
+                () -> new ScriptReader(lines),
+                () -> new ScriptRunner(executor, lines, conditions, sessions, text),
+                Map.of());
     }
 
     private static List<CompletionSource> sources() {
@@ -191,6 +219,9 @@ final class FakeConsole {
                 CommandSpec.named("numbers", "Lists a hundred numbers").runs(line -> line.print(NUMBERS)),
                 CommandSpec.named("count", "Counts how often it was run")
                         .runs(line -> write(line, "runs so far: " + RUNS.incrementAndGet() + "\n")),
+                CommandSpec.named("length", "Counts characters")
+                        .arguments(VALUE)
+                        .runs(line -> line.note(line.get(VALUE).length() + " characters")),
                 CommandSpec.named("unended", "Writes no line end").runs(line -> write(line, "no line end")),
                 CommandSpec.named("get", "Gets a key")
                         .arguments(KEY)

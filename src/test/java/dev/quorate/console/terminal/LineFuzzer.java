@@ -269,7 +269,11 @@ public final class LineFuzzer implements Fuzzer {
         try {
             parser.parse(line, line.length(), ParseContext.ACCEPT_LINE);
         } catch (EOFError e) {
-            assertThat(Lexer.lex(line).unfinished()).isPresent();
+            boolean block = Lexer.lex(line).lines().stream()
+                    .anyMatch(one -> one.texts().getFirst().matches("if|for"));
+            if (!block) {
+                assertThat(Lexer.lex(line).unfinished()).isPresent();
+            }
         }
     }
 

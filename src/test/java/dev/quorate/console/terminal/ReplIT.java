@@ -2,6 +2,7 @@ package dev.quorate.console.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.terminal.Key;
 import dev.quorate.testing.terminal.Screen;
 import dev.quorate.testing.terminal.TerminalDriver;
@@ -10,6 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator sees when lines are typed, interrupted, pasted and remembered. */
 class ReplIT extends SharedConsole {
@@ -229,6 +233,21 @@ class ReplIT extends SharedConsole {
 
         Screen screen = console.await("[three]");
         assertThat(screen.text()).contains("› echo one\n[one]\n", "[two\nhalves]", "› echo three\n[three]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aVeryLongPasteArrivesWhole(boolean bracketed, @TempDir Path own) throws Exception {
+        String line = "length " + "MIIDdzCCAl+gAwIBAgIE".repeat(5_000);
+        try (TerminalDriver pasted = console(own).start()) {
+            pasted.awaitCursorLine(PROMPT);
+            long start = System.nanoTime();
+
+            (bracketed ? pasted.paste(line) : pasted.type(line)).press(Key.ENTER);
+
+            assertThat(pasted.await(" characters").text()).contains("100000 characters");
+            TimeBounds.measureSince("a paste of 100,000 characters runs", start, Duration.ofSeconds(1));
+        }
     }
 
     @Test
