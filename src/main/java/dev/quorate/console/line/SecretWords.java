@@ -77,8 +77,21 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
         return Secrecy.SHELL.shown(command.text(), new WordContext("", this));
     }
 
-    /** The text to show for each word of {@code line}, except for the command words of an old spelling. */
+    /** The text to show for each word of {@code line}, except for the command words of an old spelling and the words of a statement before its line or value. */
     public Map<Word, String> of(SourceText line) {
+        List<Word> words = line.words();
+        if (words.size() > 3
+                && line.texts().getFirst().equals("let")
+                && line.texts().get(2).equals("=")) {
+            Map<Word, String> shown = of(line.saying(words.subList(3, words.size())));
+            if (words.size() == 4 && rule.hides(words.get(1).text())) {
+                shown.put(words.get(3), Secrecy.HIDDEN);
+            }
+            return shown;
+        }
+        if (words.size() > 1 && line.texts().getFirst().equals("on-error")) {
+            return of(line.saying(words.subList(1, words.size())));
+        }
         return of(LegacySpellings.rewrite(line, catalog)
                 .map(LegacySpellings.Rewritten::line)
                 .orElse(line)
