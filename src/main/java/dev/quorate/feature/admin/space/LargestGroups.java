@@ -22,6 +22,8 @@ final class LargestGroups {
     /** Only a group with at least this share of the weight is split. */
     private static final double DOMINANT = 0.5;
 
+    private static final double NOTABLE = 0.05;
+
     private final PrefixSizes sizes;
     private final Map<Bytes, List<KeyGroup>> parts = new HashMap<>();
 
@@ -52,14 +54,20 @@ final class LargestGroups {
         return sum(parts(Bytes.EMPTY), KeyGroup::stored);
     }
 
-    /** The directories and very large keys among {@code parts}, if the first few have half of the weight. */
+    /** The notable ones of {@code parts}, if a few directories or one key have half of the weight; otherwise none. */
     private static List<KeyGroup> telling(List<KeyGroup> parts, ToLongFunction<KeyGroup> weight) {
-        double half = DOMINANT * sum(parts, weight);
-        List<KeyGroup> telling = parts.stream()
-                .filter(part -> isDirectory(part) || (part.range().isSingle() && weight.applyAsLong(part) > half))
+        long all = sum(parts, weight);
+        List<KeyGroup> few = parts.stream()
+                .filter(part ->
+                        isDirectory(part) || (part.range().isSingle() && weight.applyAsLong(part) > DOMINANT * all))
                 .limit(SHOWN)
                 .toList();
-        return sum(telling, weight) > half ? telling : List.of();
+        if (sum(few, weight) <= DOMINANT * all) {
+            return List.of();
+        }
+        return parts.stream()
+                .filter(part -> few.contains(part) || weight.applyAsLong(part) > NOTABLE * all)
+                .toList();
     }
 
     private static boolean isDirectory(KeyGroup group) {

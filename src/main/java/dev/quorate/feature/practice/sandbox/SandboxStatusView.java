@@ -38,7 +38,8 @@ record SandboxStatusView(List<MemberStatus> members) implements View {
     @Override
     public Table table() {
         return Table.leftAligned(
-                COLUMNS, members.stream().map(SandboxStatusView::row).toList());
+                        COLUMNS, members.stream().map(SandboxStatusView::row).toList())
+                .withExpendable(List.of("peer"));
     }
 
     @Override
