@@ -48,14 +48,17 @@ public final class StandardStreams {
             Palette colours = Palette.of(environment);
             out = new VisibleOutput(out, () -> Thread.currentThread().isInterrupted(), colours);
         }
-        boolean redraws = !asEtcdctl && !environment.getOrDefault("TERM", "dumb").startsWith("dumb");
+        boolean redraws =
+                !asEtcdctl && !environment.getOrDefault("TERM", "dumb").startsWith("dumb");
         ErrorTalk error = new ErrorTalk(ofTerminal, redraws);
         return new Streams(
                 in,
                 out,
                 error,
                 surface,
-                asEtcdctl ? new EtcdctlQuestions(in, out, isTerminal(0)) : new StreamQuestions(in, isTerminal(0), error.status));
+                asEtcdctl
+                        ? new EtcdctlQuestions(in, out, isTerminal(0))
+                        : new StreamQuestions(in, isTerminal(0), error.status));
     }
 
     /** Whether standard input is a terminal. */

@@ -288,6 +288,7 @@ public final class ReplRunner implements InteractiveConsole {
             running = Optional.of(lineStreams);
             Outcome outcome = new Foreground(terminal, history.safe(line.text()), lineStreams)
                     .run(() -> run.apply(streams, lineStreams));
+            lineStreams.status().show("");
             running = Optional.empty();
             passwords.ended(outcome);
             return outcome;

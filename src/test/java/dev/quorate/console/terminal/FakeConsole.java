@@ -69,6 +69,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -222,6 +223,7 @@ final class FakeConsole {
                 CommandSpec.named("length", "Counts characters")
                         .arguments(VALUE)
                         .runs(line -> line.note(line.get(VALUE).length() + " characters")),
+                CommandSpec.named("progress", "Shows progress, asks, and waits").runs(FakeConsole::progress),
                 CommandSpec.named("unended", "Writes no line end").runs(line -> write(line, "no line end")),
                 CommandSpec.named("get", "Gets a key")
                         .arguments(KEY)
@@ -275,6 +277,17 @@ final class FakeConsole {
 
     private static void await(Invocation line) throws InterruptedException {
         line.note("waiting");
+        new CountDownLatch(1).await();
+    }
+
+    private static void progress(Invocation line) throws InterruptedException {
+        Consumer<String> row = line.statusRow().orElseThrow();
+        row.accept("[1/3] first " + "long ".repeat(30));
+        line.note("a note");
+        row.accept("[2/3] second step");
+        line.readLine("on? ");
+        row.accept("[3/3] third step");
+        row.accept("[3/3] last");
         new CountDownLatch(1).await();
     }
 
