@@ -44,6 +44,11 @@ public record RevisionRecord(Path file, Instant time, long revision) {
         }
     }
 
+    /** Whether most of the history is gone. A smaller loss may be that of a restore, which somebody has decided on. */
+    public static boolean isFarLess(long revision, long earlier) {
+        return revision < earlier - revision;
+    }
+
     /** The highest revision that is known between this record and {@code end}, and its time. */
     public RevisionRecord highest(List<SizeLog.Entry> seen, Instant end) {
         // The times of entries are rounded down to seconds.

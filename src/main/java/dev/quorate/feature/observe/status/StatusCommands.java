@@ -1,17 +1,22 @@
 package dev.quorate.feature.observe.status;
 
+import dev.quorate.change.journal.RecordWarnings;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.session.health.MemberState;
 import java.util.List;
+import java.util.Optional;
 
 /** {@code status}. */
 public final class StatusCommands implements CommandGroup {
 
     private final ClusterStatus status;
+    private final RecordWarnings records;
 
-    public StatusCommands(ClusterStatus status) {
+    public StatusCommands(ClusterStatus status, RecordWarnings records) {
+        this.records = records;
         this.status = status;
     }
 
@@ -40,6 +45,18 @@ public final class StatusCommands implements CommandGroup {
         line.print(report.view(line));
         status.warning().ifPresent(line::note);
         report.problems().forEach(line::note);
+        records.unfinishedRecovery().or(() -> fallenRevision(report)).ifPresent(line::note);
         report.requireQuorum();
+    }
+
+    /** Only the leader is sure to have applied all writes. */
+    private Optional<String> fallenRevision(StatusReport report) {
+        return report instanceof MembersReport found
+                ? found.state()
+                        .leader()
+                        .flatMap(MemberState::status)
+                        .flatMap(leader -> records.fallenRevision(
+                                leader.header().clusterId(), leader.header().revision()))
+                : Optional.empty();
     }
 }

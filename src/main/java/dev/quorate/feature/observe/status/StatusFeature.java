@@ -1,6 +1,7 @@
 package dev.quorate.feature.observe.status;
 
 import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.journal.RecordWarnings;
 import dev.quorate.change.journal.SeenSchedule;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
@@ -21,7 +22,8 @@ public record StatusFeature(SharedServices shared, Function<String, Optional<Ins
 
     @Override
     public List<CommandGroup> commands() {
-        return List.of(new StatusCommands(status()));
+        return List.of(new StatusCommands(
+                status(), new RecordWarnings(shared.home(), shared.sessions(), shared.sizes(), shared.clock())));
     }
 
     /** Prints the status of the cluster that later lines will use. */

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.feature.rescue.recover.EndpointEvidence.Identity;
 import dev.quorate.session.health.ClusterState;
 import java.util.ArrayList;
@@ -117,12 +118,12 @@ final class Assessor {
                 .max(Comparator.comparingLong(Identity::revision))
                 .orElseThrow();
         long kept = revision(sides.getFirst());
-        if (!OlderData.isFarLess(kept, fullest.revision())) {
+        if (!RevisionRecord.isFarLess(kept, fullest.revision())) {
             return usual;
         }
         List<Advice> advice = new ArrayList<>(usual);
         boolean fallen = evidence.highest()
-                .filter(earlier -> OlderData.isFarLess(kept, earlier.revision()))
+                .filter(earlier -> RevisionRecord.isFarLess(kept, earlier.revision()))
                 .isPresent();
         advice.add(fallen ? 0 : usual.size(), new RebuildAdvice(evidence).continueFrom(fullest.member()));
         return advice;

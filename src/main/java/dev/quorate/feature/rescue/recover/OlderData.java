@@ -29,14 +29,9 @@ record OlderData(ClusterEvidence evidence, ClusterState state, MemberAdvice memb
                 .map(status -> status.header().revision());
     }
 
-    /** Whether most of the history is gone. A smaller loss may be that of a restore, which somebody has decided on. */
-    static boolean isFarLess(long revision, long earlier) {
-        return revision < earlier - revision;
-    }
-
     static boolean hasFallen(Optional<ClusterState> state, RevisionRecord earlier) {
         return state.flatMap(OlderData::served)
-                .filter(now -> isFarLess(now, earlier.revision()))
+                .filter(now -> RevisionRecord.isFarLess(now, earlier.revision()))
                 .isPresent();
     }
 
@@ -76,13 +71,15 @@ record OlderData(ClusterEvidence evidence, ClusterState state, MemberAdvice memb
         return member.data()
                 .filter(DataDirectory::startable)
                 .map(DataDirectory::revision)
-                .filter(revision -> evidence.fallenFrom().isPresent() || (idle && isFarLess(majority, revision)));
+                .filter(revision ->
+                        evidence.fallenFrom().isPresent() || (idle && RevisionRecord.isFarLess(majority, revision)));
     }
 
     private Assessment held(long majority, Holder holder) {
         List<Advice> sides =
                 List.of(new RebuildAdvice(evidence).continueFrom(holder.name()), members.rebuild(holder.name()));
-        boolean startedEmpty = evidence.fallenFrom().isPresent() || isFarLess(majority, holder.revision());
+        boolean startedEmpty =
+                evidence.fallenFrom().isPresent() || RevisionRecord.isFarLess(majority, holder.revision());
         List<Advice> advice = new ArrayList<>();
         restoreAbove(holder.revision()).ifPresent(advice::add);
         advice.addAll(startedEmpty ? sides : sides.reversed());

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.change.journal.RecordWarnings;
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.change.snapshot.SnapshotManifest;
 import dev.quorate.format.bolt.BoltDatabase;
@@ -30,8 +31,10 @@ public final class ManifestWriter {
     private final Sessions sessions;
     private final Connections connections;
     private final Clock clock;
+    private final RecordWarnings records;
 
-    public ManifestWriter(Sessions sessions, Connections connections, Clock clock) {
+    public ManifestWriter(Sessions sessions, Connections connections, Clock clock, RecordWarnings records) {
+        this.records = records;
         this.sessions = sessions;
         this.connections = connections;
         this.clock = clock;
@@ -52,11 +55,16 @@ public final class ManifestWriter {
         }
     }
 
-    /** @param note receives a message if the manifest cannot be written; the snapshot is complete all the same */
+    /** @param note receives a message if the manifest cannot be written; the snapshot is complete all the same.
+     *     Also if the snapshot has far less than the cluster had */
     void write(Path file, Saved saved, Consumer<String> note) throws InterruptedException {
-        String manifest = manifest(file, saved).json();
+        SnapshotManifest manifest = manifest(file, saved);
+        if (!manifest.clusterId().isEmpty()) {
+            records.fallenRevision(Long.parseUnsignedLong(manifest.clusterId(), 16), manifest.revision())
+                    .ifPresent(note);
+        }
         try {
-            AtomicFile.write(SnapshotFolder.manifest(file), manifest);
+            AtomicFile.write(SnapshotFolder.manifest(file), manifest.json());
         } catch (IOException e) {
             note.accept("the snapshot is whole, but its manifest cannot be written: " + e.getMessage());
         }

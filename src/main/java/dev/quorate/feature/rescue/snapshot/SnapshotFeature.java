@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.journal.LastSnapshot;
+import dev.quorate.change.journal.RecordWarnings;
 import dev.quorate.change.snapshot.KeptSnapshot;
 import dev.quorate.change.snapshot.LocalStorage;
 import dev.quorate.change.snapshot.SnapshotFolder;
@@ -33,7 +34,11 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
         return List.of(
                 new SnapshotCommands(
                         saving(),
-                        new ManifestWriter(shared.sessions(), shared.connections(), shared.clock()),
+                        new ManifestWriter(
+                                shared.sessions(),
+                                shared.connections(),
+                                shared.clock(),
+                                new RecordWarnings(shared.home(), shared.sessions(), shared.sizes(), shared.clock())),
                         folder(),
                         this::restoring),
                 new SnapshotCheckCommands(

@@ -210,6 +210,7 @@ class RecoverIT {
             interrupt(line, note);
             assertThat(advice("a recovery is not complete")).isEqualTo(line);
         }
+        assertThat(run("status").error()).anyMatch(each -> each.contains("a recovery of this cluster is not complete"));
         assertThat(run("doctor").error()).anyMatch(each -> each.contains("a recovery was interrupted"));
         interrupt(line, "stage .*: verify cluster");
         type("put since 1");

@@ -45,6 +45,12 @@ class StartedEmptyIT {
         assertThat(cluster.host("etcd1").services().status("etcd").alive()).isFalse();
         followAdvice("recover force-new-cluster --from etcd1");
         startEmpty("etcd1", "etcd2", "etcd3");
+        for (String line : List.of("status", "snapshot save " + home.resolve("empty.db"))) {
+            assertThat(run(line).error())
+                    .as(line)
+                    .anyMatch(note -> note.startsWith("warning: the revision is 1, but was 1000000"));
+        }
+        assertThat(run("snapshot list").output()).containsPattern("survivor-\\w+\\.db, [^,]+, , , \\d+, ");
         followAdvice("recover restore survivor-");
     }
 
