@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.space;
 
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.Keys;
@@ -41,7 +42,7 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, O
         LargestGroups largest = new LargestGroups(now);
         List<KeyGroup> groups = largest.by(KeyGroup::stored);
         List<KeyGroup> busiest = largest.by(KeyGroup::rewritten);
-        Optional<KeyGroup> mostHistory = Stream.concat(busiest.stream(), deleted(now).stream())
+        Optional<KeyGroup> mostHistory = Stream.concat(busiest.stream(), deletedIfReadable(now).stream())
                 .max(Comparator.comparingLong(KeyGroup::rewritten));
         return new KeySample(groups, rewritten(now, busiest), largest.stored(), mostHistory);
     }
@@ -53,6 +54,18 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, O
                 .sorted(Comparator.comparingLong(KeyValue::version).reversed())
                 .limit(SHOWN)
                 .toList();
+    }
+
+    /** An old revision may be compacted while it is read, and a member that lags does not have the newest. */
+    private static Optional<KeyGroup> deletedIfReadable(PrefixSizes now) {
+        try {
+            return deleted(now);
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     /** The group that has lost most since the revision with the most keys, with the size of what it has lost as rewritten. */

@@ -43,7 +43,9 @@ final class SpaceCommands implements CommandGroup {
                         .answeredByMembers()
                         .details("""
                                 A row for each member, then the prefixes with most data, the keys written most often, leases \
-                                without keys, how fast the database grows, and what to do next.
+                                without keys, how fast the database grows, and what to do next. If old revisions or leases take \
+                                more than the keys do, it says so. FULL is the size of the file against the quota; the column \
+                                free is the part of the file that defrag frees, not the room that is left.
 
                                 Not all keys are read: a few values of each prefix are, and the rest is estimated. Growth is \
                                 known once consoles have seen the cluster for ten minutes.
