@@ -62,6 +62,9 @@ final class ConsoleReader extends LineReaderImpl {
     /** After this time the cluster is assumed not to answer. */
     private static final Duration LONGEST_SEARCH = Duration.ofSeconds(10);
 
+    /** A longer line, such as a paste, is not measured and read again for a hint. */
+    private static final int LONGEST_WITH_HINT = 2000;
+
     private static final int GLANCE_MILLISECONDS = 20;
 
     private static final int LONGEST_KEY_MILLISECONDS = 500;
@@ -186,6 +189,9 @@ final class ConsoleReader extends LineReaderImpl {
         prompt = truth;
         AttributedString shown = super.getDisplayedBufferWithPrompts(secondaryPrompts);
         if (finished || !look.colour() || post != null || buf.length() == 0 || buf.cursor() < buf.length()) {
+            return shown;
+        }
+        if (buf.length() > LONGEST_WITH_HINT) {
             return shown;
         }
         int room = size.getColumns() - columnAfter(shown) - 1;

@@ -1,10 +1,10 @@
 package dev.quorate.feature.admin.space;
 
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.adapter.etcd.RangeResponse;
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import java.util.Comparator;
