@@ -126,6 +126,14 @@ public final class Sandbox {
         return earlier.map(_ -> "the sandbox now has a cluster file like any other cluster: " + file);
     }
 
+    /** Whether a member has data but no start script, as in a sandbox of an earlier version. */
+    boolean isIncomplete(ClusterSpec spec) {
+        return spec.members().stream()
+                .map(member -> spec.below(home().members().resolve(member.name())))
+                .anyMatch(member -> Files.exists(member.configuration().dataDirectory())
+                        && !Files.exists(member.service().file()));
+    }
+
     /** Describes how many members run, and whether that is a quorum. */
     String votes(ClusterSpec spec) throws InterruptedException {
         List<MemberStatus> members = status(spec);

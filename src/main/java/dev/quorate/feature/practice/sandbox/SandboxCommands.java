@@ -97,6 +97,9 @@ public final class SandboxCommands implements CommandGroup {
                 .runs(line -> {
                     KnownCluster cluster = sandbox.get().required();
                     NodeSpec member = cluster.member(line.get(MEMBER));
+                    if (!line.dryRun() && sandbox.get().isIncomplete(cluster.spec())) {
+                        run(line, cluster, new CompleteSandbox("sandbox " + word));
+                    }
                     run(line, cluster, new MemberChange("sandbox " + word, List.of(member), change));
                     line.note(sandbox.get().votes(cluster.spec()));
                 });

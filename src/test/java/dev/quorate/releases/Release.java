@@ -1,0 +1,71 @@
+package dev.quorate.releases;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * A released version, with what was recorded from its build: a home that it wrote, its commands with their flags, and the JSON
+ * fields that it printed. The sandbox in the home has no certificates, which would expire, and no programs or data.
+ */
+enum Release {
+    FIRST("4a8441b"),
+    SECOND("9402d64e");
+
+    /** Where the home was when it was written. */
+    static final String HOME = "/srv/quorate";
+
+    private final Path directory;
+
+    Release(String commit) {
+        directory = Path.of("src/test/resources/dev/quorate/releases", commit);
+    }
+
+    List<String> lines(String file) throws IOException {
+        return Files.readAllLines(directory.resolve(file));
+    }
+
+    /** Copies the home, with its new place in all paths. The audit log stays as it is: its entries are hashed. */
+    void copyHome(Path home, UnaryOperator<String> edit) throws IOException {
+        Path stored = directory.resolve("home");
+        try (Stream<Path> files = Files.walk(stored)) {
+            for (Path file : files.toList()) {
+                copy(
+                        file,
+                        home.resolve(stored.relativize(file)),
+                        text -> edit.apply(text.replace(HOME, home.toString())));
+            }
+        }
+    }
+
+    private static void copy(Path from, Path to, UnaryOperator<String> edit) throws IOException {
+        String name = from.getFileName().toString();
+        if (Files.isSymbolicLink(from)) {
+            Files.copy(from, to, LinkOption.NOFOLLOW_LINKS);
+            return;
+        }
+        if (Files.isDirectory(from)) {
+            Files.setPosixFilePermissions(Files.createDirectories(to), PosixFilePermissions.fromString("rwx------"));
+            return;
+        }
+        if (name.matches("audit.*|.*\\.(db|crt|key)")) {
+            Files.copy(from, to);
+        } else {
+            Files.writeString(to, edit.apply(Files.readString(from)));
+        }
+        Files.setPosixFilePermissions(to, PosixFilePermissions.fromString(mode(name)));
+    }
+
+    /** Git does not keep them. */
+    private static String mode(String name) {
+        if (name.equals("start")) {
+            return "rwxr-xr-x";
+        }
+        return name.matches("etcd\\..*|.*\\.crt") ? "rw-r--r--" : "rw-------";
+    }
+}

@@ -1,0 +1,147 @@
+package dev.quorate.releases;
+
+import static dev.quorate.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.Program;
+import dev.quorate.feature.practice.sandbox.SandboxProcesses;
+import dev.quorate.testing.TestPorts;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The sandbox of a release still starts with its data, and lines print the JSON fields that they printed in that release. */
+@Timeout(300)
+class StoredSandboxIT {
+
+    private static final List<String> MEMBERS = List.of("etcd1", "etcd2", "etcd3");
+    private static final Path ETCD = EtcdBinaries.etcd(EtcdBinaries.V3_5);
+
+    @TempDir
+    private Path home;
+
+    @AfterEach
+    void stop() {
+        SandboxProcesses.endAllBelow(sandbox());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void startsAndAnswersAsBefore(Release release) throws IOException {
+        restore(release);
+
+        for (String member : List.of("etcd2", "etcd1", "etcd3")) {
+            run("sandbox start " + member);
+        }
+        awaitHealthy();
+
+        assertThat(run("get greeting")).isEqualTo("greeting\nhello\n");
+        assertThat(missingFields(release)).isEmpty();
+        run("sandbox kill etcd2");
+        run("sandbox up");
+        assertThat(run("get greeting")).isEqualTo("greeting\nhello\n");
+    }
+
+    /** Adds what cannot be stored: free ports, certificates, programs, and the data that etcd writes with the stored configuration. */
+    private void restore(Release release) throws IOException {
+        String client = Integer.toString(TestPorts.next("127.0.0.1"));
+        String peer = Integer.toString(TestPorts.next("127.0.0.1"));
+        release.copyHome(
+                home,
+                text -> text.replace("# ports: {client", "ports: {client")
+                        .replaceAll("\\b2379\\b", client)
+                        .replaceAll("\\b2380\\b", peer)
+                        .replace("/srv/cache/etcd/3.5.30/etcd", ETCD.toString()));
+        run("pki init --directory " + sandbox().resolve("pki"));
+        run("pki issue --directory %s --mode per-member --client client"
+                        .formatted(sandbox().resolve("pki"))
+                + " --member etcd1=127.0.0.1 --member etcd2=127.0.0.2 --member etcd3=127.0.0.3");
+        for (String member : MEMBERS) {
+            start(release, member);
+        }
+        awaitHealthy();
+        run("put greeting hello");
+        stop();
+    }
+
+    private void start(Release release, String member) throws IOException {
+        Path root = sandbox().resolve("members").resolve(member);
+        Path configuration = root.resolve(release == Release.FIRST ? "etcd.yaml" : "etc/etcd/etcd.conf.yml");
+        Path pki = Files.createDirectory(configuration.resolveSibling("pki"));
+        for (String file : List.of("ca.crt", "server.crt", "server.key", "peer.crt", "peer.key")) {
+            String issued = file.startsWith("ca") ? file : member + "-" + file;
+            Files.copy(sandbox().resolve("pki").resolve(issued), pki.resolve(file));
+        }
+        if (release != Release.FIRST) {
+            Path programs = Files.createDirectories(root.resolve("usr/local/bin"));
+            for (String program : List.of("etcd", "etcdctl", "etcdutl")) {
+                Files.copy(ETCD.resolveSibling(program), programs.resolve(program));
+            }
+        }
+        new ProcessBuilder(ETCD.toString(), "--config-file", configuration.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(root.resolve("log").toFile())
+                .start();
+    }
+
+    private List<String> missingFields(Release release) throws IOException {
+        List<String> missing = new ArrayList<>();
+        for (String entry : release.lines("fields.txt")) {
+            String[] parts = entry.split(" => ");
+            Set<String> printed = new HashSet<>();
+            String output = run(parts[0].replace(Release.HOME, home.toString()) + " -w json");
+            new ObjectMapper()
+                    .readerFor(JsonNode.class)
+                    .<JsonNode>readValues(new ObjectMapper().createParser(output))
+                    .forEachRemaining(value -> addFields("", value, printed));
+            Stream.of(parts[1].split(" "))
+                    .filter(field -> !printed.contains(field))
+                    .forEach(field -> missing.add(parts[0] + ": " + field));
+        }
+        return missing;
+    }
+
+    private static void addFields(String path, JsonNode value, Set<String> fields) {
+        switch (value.getNodeType()) {
+            case OBJECT ->
+                value.properties().forEach(field -> addFields(path + "." + field.getKey(), field.getValue(), fields));
+            case ARRAY -> value.forEach(element -> addFields(path + "[]", element, fields));
+            case STRING -> fields.add(path + ":string");
+            case NUMBER -> fields.add(path + ":number");
+            case BOOLEAN -> fields.add(path + ":boolean");
+            default -> {}
+        }
+    }
+
+    private void awaitHealthy() {
+        await("three healthy members")
+                .until(() -> program().run("endpoint", "health").status() == 0);
+    }
+
+    private Path sandbox() {
+        return home.resolve("clusters/sandbox");
+    }
+
+    private Program program() {
+        return new Program(home).findingEtcd();
+    }
+
+    private String run(String line) {
+        Program.Result result = program().run(line.split(" "));
+        assertThat(result.status()).as("%s: %s", line, result).isZero();
+        return result.output();
+    }
+}
