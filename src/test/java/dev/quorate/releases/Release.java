@@ -2,7 +2,6 @@ package dev.quorate.releases;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -19,6 +18,9 @@ enum Release {
 
     /** Where the home was when it was written. */
     static final String HOME = "/srv/quorate";
+
+    /** Ends the name of a file that stands for a symbolic link, and contains its target. Maven cannot be relied on to copy links. */
+    private static final String LINK = ".link";
 
     private final Path directory;
 
@@ -45,8 +47,10 @@ enum Release {
 
     private static void copy(Path from, Path to, UnaryOperator<String> edit) throws IOException {
         String name = from.getFileName().toString();
-        if (Files.isSymbolicLink(from)) {
-            Files.copy(from, to, LinkOption.NOFOLLOW_LINKS);
+        if (name.endsWith(LINK)) {
+            Files.createSymbolicLink(
+                    to.resolveSibling(name.replace(LINK, "")),
+                    Path.of(Files.readString(from).strip()));
             return;
         }
         if (Files.isDirectory(from)) {
