@@ -57,15 +57,15 @@ class PackagesE2E {
         Path archive = packed("quorate-1.0.0-linux-");
 
         host.asRoot("mkdir '/opt/a b' && tar -C '/opt/a b' -xf " + host.receive(archive)
-                + " && mount --bind -o ro /opt /opt");
+                + " && mount --bind -o ro /opt /opt && rm /usr/bin/apt-get");
         host.export("PATH='/opt/a b/quorate-1.0.0/bin':$PATH");
 
         assertThat(List.of(Files.size(archive), Files.size(packed("quorate_")))).allMatch(size -> size <= MOST_BYTES);
         assertThat(host.run(CACHED + "quorate --version; test ! -e .cache")).isEqualTo("quorate 1.0.0\n");
         assertThat(host.run("cp -r /opt/*/quorate-1.0.0 copy; " + CACHED + "copy/bin/quorate --version"))
                 .isEqualTo("quorate 1.0.0\n");
-        assertThat(host.run("quorate sandbox up 2>&1 || echo status $?"))
-                .contains("will be downloaded from https://github.com/etcd-io/etcd/", "status 1")
+        assertThat(host.run("QUORATE_ETCD_RELEASES=file:///srv/none quorate sandbox up 2>&1 || echo status $?"))
+                .contains("will be downloaded from file:///srv/none", "status 1")
                 .containsOnlyOnce("Error: ")
                 .containsOnlyOnce("curl: ");
         host.playReadme();

@@ -10,7 +10,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -36,7 +38,7 @@ final class BundledFetch {
     /** Where the script downloads releases from, unless {@code QUORATE_ETCD_RELEASES} is set. */
     static final String RELEASES = "https://github.com/etcd-io/etcd/releases/download";
 
-    static final String BETWEEN_REASONS = "; ";
+    private static final String BETWEEN_REASONS = "; ";
 
     private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final List<String> SCRIPTS = List.of("lib/packages.sh", "fetch-etcd");
@@ -67,6 +69,17 @@ final class BundledFetch {
                 ? Optional.empty()
                 : Optional.of(
                         result.errorText().strip().replace("fetch-etcd: ", "").replace("\n", BETWEEN_REASONS));
+    }
+
+    /** The reasons of several failed fetches. Those that differ only in numbers, such as versions and times, are given once. */
+    static String eachOnce(List<String> complaints) {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        for (String complaint : complaints) {
+            for (String reason : complaint.split(BETWEEN_REASONS)) {
+                reasons.putIfAbsent(reason.replaceAll("\\d+", ""), reason);
+            }
+        }
+        return String.join(BETWEEN_REASONS, reasons.values());
     }
 
     private static byte[] script() {

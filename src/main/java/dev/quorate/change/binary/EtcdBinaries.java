@@ -8,11 +8,9 @@ import dev.quorate.base.failure.OperatorException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds etcd on the local machine, and fetches it if there is none. */
@@ -160,7 +158,7 @@ public final class EtcdBinaries {
      * @throws OperatorException giving each reason once
      */
     public InstalledEtcd obtain(Optional<EtcdVersion> wanted) throws InterruptedException {
-        Set<String> reasons = new LinkedHashSet<>();
+        List<String> complaints = new ArrayList<>();
         String ways = wanted.isPresent() ? BundledFetch.ANY : BundledFetch.QUICK;
         for (EtcdVersion version : wanted.map(List::of).orElse(BundledFetch.VERSIONS)) {
             Optional<String> complaint = BundledFetch.fetch(host, version, cache, "", ways);
@@ -168,11 +166,11 @@ public final class EtcdBinaries {
             if (program.isPresent()) {
                 return program.get();
             }
-            complaint.ifPresent(text -> reasons.addAll(List.of(text.split(BundledFetch.BETWEEN_REASONS))));
+            complaint.ifPresent(complaints::add);
         }
         String what = "there is no etcd" + wanted.map(version -> " " + version).orElse("") + " on this machine: "
                 + "PATH and " + versions + " have none; the download failed: "
-                + String.join(BundledFetch.BETWEEN_REASONS, reasons);
+                + BundledFetch.eachOnce(complaints);
         throw OperatorException.of(
                 ExitCode.ERROR, what, "put etcd on PATH, or into " + versions + "/VERSION/etcd, and try again");
     }
