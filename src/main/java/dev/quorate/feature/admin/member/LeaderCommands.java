@@ -16,8 +16,10 @@ public final class LeaderCommands implements CommandGroup {
 
     private final MemberFinder finder;
     private final LeaderMove move;
+    private final boolean asEtcdctl;
 
-    public LeaderCommands(Connections connections) {
+    public LeaderCommands(Connections connections, boolean asEtcdctl) {
+        this.asEtcdctl = asEtcdctl;
         this.finder = new MemberFinder(connections);
         this.move = new LeaderMove(connections);
     }
@@ -34,6 +36,10 @@ public final class LeaderCommands implements CommandGroup {
     }
 
     private void move(Invocation line) throws InterruptedException {
-        line.print(move.to(finder.find(line.get(NEXT))));
+        long next = finder.find(line.get(NEXT));
+        if (asEtcdctl) {
+            move.requireLeaderAmongEndpoints();
+        }
+        line.print(move.to(next));
     }
 }

@@ -11,6 +11,7 @@ import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import dev.quorate.session.health.ProbeTimeouts;
+import java.util.stream.Collectors;
 
 /**
  * Transfers leadership to another member. Only the leader can do this, so it is found first, whatever endpoints the session
@@ -30,6 +31,23 @@ final class LeaderMove {
         Endpoint endpoint = leader.endpoint().orElseThrow(LeaderMove::noLeader);
         ResponseHeader header = client.maintenance().moveLeader(endpoint, target);
         return new LeaderMovedView(leader.member().id(), target, header);
+    }
+
+    /** etcdctl does not look for the leader. Scripts that try each member in turn rely on its error. */
+    void requireLeaderAmongEndpoints() {
+        EtcdClient client = connections.client();
+        boolean given = client.endpoints().stream()
+                .map(client.maintenance()::status)
+                .anyMatch(status -> status.leader() == status.header().memberId());
+        if (!given) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "no leader endpoint given at "
+                            + client.endpoints().stream()
+                                    .map(Endpoint::text)
+                                    .collect(Collectors.joining(" ", "[", "]")),
+                    "add the leader to --endpoints");
+        }
     }
 
     private static MemberState leader(ProbeResult look) {

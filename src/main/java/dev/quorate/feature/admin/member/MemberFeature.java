@@ -4,6 +4,7 @@ import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.EtcdctlMode;
 import java.util.List;
 
 /** Commands for the members of a cluster and its leader. */
@@ -13,7 +14,7 @@ public record MemberFeature(SharedServices shared, SnapshotTaker snapshots) impl
     public List<CommandGroup> commands() {
         return List.of(
                 new MemberCommands(shared.connections()),
-                new LeaderCommands(shared.connections()),
+                new LeaderCommands(shared.connections(), EtcdctlMode.isOn(shared.environment())),
                 new ReplaceCommands(shared.memberChanges(snapshots)));
     }
 }

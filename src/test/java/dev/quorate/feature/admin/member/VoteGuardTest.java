@@ -179,7 +179,7 @@ class VoteGuardTest {
     }
 
     private FakeInvocation line() {
-        LeaderCommands any = new LeaderCommands(connections());
+        LeaderCommands any = new LeaderCommands(connections(), false);
         return new FakeInvocation(Lines.bind(any, "move-leader", "etcd1"), OutputFormat.SIMPLE);
     }
 
