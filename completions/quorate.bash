@@ -554,7 +554,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory' '--within=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '*=live')
         ;;
     'pki import')
-        flags=(--directory --name --profile --policy --replace --passphrase-file --passphrase-env)
+        flags=(--directory --name --profile --policy --replace --peer --passphrase-file --passphrase-env)
         kinds=('--directory=directory' '--name=' '--profile=:server peer client combined' '--policy=file' '--passphrase-file=file' '--passphrase-env=' '1=file' '2=file')
         ;;
     'pki export')

@@ -493,7 +493,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--new-password-file=file' '--new-password-env=' '--approve=' '1=live')
         ;;
     'recover certificates')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--new-ca:creates a new CA if the key of the old one is lost; all clients then need new certificates' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--new-ca:creates a new CA if the key of the old one is lost; members trust both' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     'recover assess')
@@ -554,7 +554,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory' '--within=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '*=live')
         ;;
     'pki import')
-        flags=('--directory:the PKI'\''s folder (default: the cluster'\''s own)' '--name:its name in the PKI (default: that of its file)' '--profile:its profile (default: found from its usages)' '--policy:cfssl'\''s ca-config.json with profiles (default: the imported one)' '--replace:replaces the existing CA with another; the old one is moved aside' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable')
+        flags=('--directory:the PKI'\''s folder (default: the cluster'\''s own)' '--name:its name in the PKI (default: that of its file)' '--profile:its profile (default: found from its usages)' '--policy:cfssl'\''s ca-config.json with profiles (default: the imported one)' '--replace:replaces the existing CA with another; the old one is moved aside' '--peer:imports into the PKI of the peers, if they have a CA of their own' '--passphrase-file:takes the passphrase from the first line of this file' '--passphrase-env:takes the passphrase from this variable')
         kinds=('--directory=directory' '--name=' '--profile=:server peer client combined' '--policy=file' '--passphrase-file=file' '--passphrase-env=' '1=file' '2=file')
         ;;
     'pki export')

@@ -74,6 +74,9 @@ public record Adopter(Function<NodeSpec, Host> hosts) {
         }
         return adoption.and(
                 "no private key was read, and the authority's key is unknown: import it with pki import, so that"
-                        + " certificates can be renewed");
+                        + " certificates can be renewed"
+                        + (adoption.spec().certificates().peerAuthority().isPresent()
+                                ? "; import that of the peers with --peer"
+                                : ""));
     }
 }

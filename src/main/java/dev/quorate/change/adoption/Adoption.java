@@ -82,7 +82,8 @@ public record Adoption(ClusterSpec spec, List<String> remarks) {
                         old.names(),
                         List.of(name),
                         old.roles(),
-                        old.directory()))
+                        old.directory(),
+                        old.peerAuthority()))
                 .map(certificates -> new Adoption(spec.withCertificates(certificates), remarks))
                 .orElse(this);
     }

@@ -6,8 +6,9 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.pki.FormerAuthorities;
 import dev.quorate.model.pki.PkiStore;
-import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterAuthority;
 import java.time.Clock;
 import java.util.List;
 
@@ -17,13 +18,24 @@ import java.util.List;
  *
  * @param store has the CA that signs on this machine
  * @param tolerated maximum number of members with another CA; installing repairs them
+ * @param onlySigners whether to leave out the CAs that are being replaced because their keys are lost
  */
-public record CheckAuthority(String cluster, List<NodeLayout> members, PkiStore store, Clock clock, int tolerated)
+public record CheckAuthority(
+        String cluster, List<NodeLayout> members, PkiStore store, Clock clock, int tolerated, boolean onlySigners)
         implements CheckStep {
     private static final int HOSTS_AT_ONCE = 16;
 
     public CheckAuthority {
         members = List.copyOf(members);
+    }
+
+    public CheckAuthority(String cluster, List<NodeLayout> members, PkiStore store, Clock clock, int tolerated) {
+        this(cluster, members, store, clock, tolerated, false);
+    }
+
+    /** The same check for the CAs that already sign on this machine. */
+    public CheckAuthority ofSigners() {
+        return new CheckAuthority(cluster, members, store, clock, tolerated, true);
     }
 
     @Override
@@ -38,13 +50,39 @@ public record CheckAuthority(String cluster, List<NodeLayout> members, PkiStore 
 
     @Override
     public StepState inspect() throws InterruptedException {
-        if (!store.hasAuthority()) {
-            return StepState.unknownUntil("import CA");
+        for (NodeLayout first : members.stream().limit(1).toList()) {
+            for (ClusterAuthority authority : ClusterAuthority.of(first.spec())) {
+                StepState state = inspect(authority);
+                if (!(state instanceof StepState.Done)) {
+                    return state;
+                }
+            }
+        }
+        return StepState.done();
+    }
+
+    private StepState inspect(ClusterAuthority authority) throws InterruptedException {
+        PkiStore signer = authority.store(store);
+        if (onlySigners && (!authority.signsHere(store) || new FormerAuthorities(signer).isSuccessorUnused())) {
+            return StepState.done();
+        }
+        if (!signer.hasAuthority()) {
+            return authority.isKnown(store)
+                    ? StepState.unknownUntil("import CA")
+                    : StepState.blocked(
+                            "the %s is not in %s".formatted(authority.word(), signer.directory()),
+                            "import it with '%s'; if its key is lost, run 'recover certificates --new-ca'"
+                                    .formatted(authority.importLine()));
+        }
+        if (new FormerAuthorities(signer).isSuccessorUnused()) {
+            return StepState.blocked(
+                    "the members may not trust the new %s yet".formatted(authority.word()),
+                    "finish adding it: recover certificates " + cluster);
         }
         List<String> foreign = new ParallelWork(HOSTS_AT_ONCE)
                         .all(
                                 members,
-                                member -> usesAnother(member)
+                                member -> usesAnother(member, new ClusterAuthority(member.spec(), authority.scope()))
                                         ? List.of(member.member().name())
                                         : List.<String>of())
                         .stream()
@@ -54,19 +92,19 @@ public record CheckAuthority(String cluster, List<NodeLayout> members, PkiStore 
             return StepState.done();
         }
         return StepState.blocked(
-                "the CA in %s is not the one in use on %s".formatted(store.directory(), String.join(", ", foreign)),
+                "the CA in %s is not the one in use on %s".formatted(signer.directory(), String.join(", ", foreign)),
                 "copy that folder from the machine that changed the CA, or import the members' CA with 'pki import --replace'; to change the CA, use 'pki rotate-ca'");
     }
 
     /** Whether the member has certificates that work, but not together with those of this machine. */
-    private boolean usesAnother(NodeLayout member) throws InterruptedException {
-        ClusterCertificates files = new ClusterCertificates(member.spec());
-        List<Certificate> trusted = FoundCertificate.chainAt(member.host(), files.authority())
+    private boolean usesAnother(NodeLayout member, ClusterAuthority authority) throws InterruptedException {
+        List<Certificate> trusted = FoundCertificate.chainAt(member.host(), authority.nodeFile())
                 .map(CertificateChain::certificates)
                 .orElse(List.of());
-        CertificateChain ours = store.authorityChain();
+        CertificateChain ours = authority.store(store).authorityChain();
         return FoundCertificate.chainAt(
-                        member.host(), files.served(member.member()).getLast().certificate())
+                        member.host(),
+                        authority.served(member.member()).getLast().certificate())
                 .filter(shown -> shown.leaf().validity().holdsAt(clock.instant())
                         && shown.anchor(trusted).isPresent())
                 .filter(shown -> !shown.leaf().isSignedBy(ours.leaf()))

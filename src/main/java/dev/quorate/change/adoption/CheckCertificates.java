@@ -2,10 +2,13 @@ package dev.quorate.change.adoption;
 
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.TlsMode;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -33,14 +36,23 @@ public record CheckCertificates(NodeLayout layout, Clock clock) implements Check
         for (ClusterCertificates.Pair pair : files.served(layout.member())) {
             fault(pair).ifPresent(faults::add);
         }
-        if (faults.isEmpty() && files.trusted().isPresent()) {
-            distrust(files).ifPresent(faults::add);
+        for (ClusterAuthority authority : ClusterAuthority.of(layout.spec())) {
+            if (faults.isEmpty() && authority.isTrusted()) {
+                distrust(authority).ifPresent(faults::add);
+            }
         }
         return faults.isEmpty()
                 ? StepState.done()
-                : StepState.blocked(
-                        String.join("; ", faults),
-                        "put working files there, or add the CA with 'pki import' and run 'recover certificates'; if its key is lost, run that with --new-ca");
+                : StepState.blocked(String.join("; ", faults), remedy(layout.spec()));
+    }
+
+    /** The ways to get certificates for a cluster whose CA is not on this machine. */
+    static String remedy(ClusterSpec spec) {
+        String imports = spec.certificates().peerAuthority().isPresent()
+                ? "both CAs with 'pki import' (that of the peers with --peer)"
+                : "the CA with 'pki import'";
+        return "put working files there, or add %s and run 'recover certificates'; without the key, run 'recover certificates %s --new-ca', which keeps existing clients working; then run this again"
+                .formatted(imports, spec.name());
     }
 
     private Optional<String> fault(ClusterCertificates.Pair pair) throws InterruptedException {
@@ -56,15 +68,17 @@ public record CheckCertificates(NodeLayout layout, Clock clock) implements Check
                 : Optional.empty();
     }
 
-    private Optional<String> distrust(ClusterCertificates files) throws InterruptedException {
-        Optional<CertificateChain> trusted = FoundCertificate.chainAt(layout.host(), files.authority());
+    private Optional<String> distrust(ClusterAuthority authority) throws InterruptedException {
+        Optional<CertificateChain> trusted = FoundCertificate.chainAt(layout.host(), authority.nodeFile());
         if (trusted.isEmpty()) {
-            return Optional.of(files.authority() + " is missing or is not a PEM certificate");
+            return Optional.of(authority.nodeFile() + " is missing or is not a PEM certificate");
         }
-        Path peer = files.peer(layout.member()).certificate();
+        if (layout.spec().tls().peers() != TlsMode.MUTUAL || !authority.signs(CertificateProfile.PEER)) {
+            return Optional.empty();
+        }
+        Path peer = authority.served(layout.member()).getLast().certificate();
         return FoundCertificate.chainAt(layout.host(), peer)
-                .filter(chain -> layout.spec().tls().peers() == TlsMode.MUTUAL
-                        && chain.anchor(trusted.get().certificates()).isEmpty())
-                .map(_ -> peer + " is not signed by " + files.authority());
+                .filter(chain -> chain.anchor(trusted.get().certificates()).isEmpty())
+                .map(_ -> peer + " is not signed by " + authority.nodeFile());
     }
 }

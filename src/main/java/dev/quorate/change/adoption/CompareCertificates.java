@@ -1,8 +1,8 @@
 package dev.quorate.change.adoption;
 
 import dev.quorate.adapter.remote.FileFacts;
-import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.HostRules;
@@ -13,13 +13,16 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.CertificateFile;
 import dev.quorate.model.spec.CertificatesSpec;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.MemberUrls;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -44,18 +47,25 @@ public record CompareCertificates(NodeLayout layout, Clock clock) implements Ste
 
     @Override
     public StepState inspect() throws InterruptedException {
-        Host host = layout.host();
+        if (layout.joins() && new CheckCertificates(layout, clock).inspect() instanceof StepState.Blocked blocked) {
+            return blocked;
+        }
         ClusterCertificates certificates = new ClusterCertificates(layout.spec());
-        Optional<Certificate> authority = FoundCertificate.at(host, certificates.authority());
+
         List<String> faults = new ArrayList<>();
-        if (authority.isEmpty() && certificates.trusted().isPresent()) {
-            faults.add(certificates.authority() + " is not a certificate");
+        Map<Path, CertificateChain> authorities = new HashMap<>();
+        for (ClusterAuthority authority : ClusterAuthority.of(layout.spec())) {
+            Optional<CertificateChain> found = FoundCertificate.chainAt(layout.host(), authority.nodeFile());
+            found.ifPresent(chain -> authorities.put(authority.nodeFile(), chain));
+            if (found.isEmpty() && authority.isTrusted()) {
+                faults.add(authority.nodeFile() + " is not a certificate");
+            }
         }
         for (CertificateFile file : certificates.filesFor(layout.member())) {
             if (file.secret()) {
                 compareKey(file.target(), faults);
             } else {
-                compare(file, certificates, authority, faults);
+                compare(file, certificates, authorities, faults);
             }
         }
         return faults.isEmpty()
@@ -76,24 +86,29 @@ public record CompareCertificates(NodeLayout layout, Clock clock) implements Ste
     private void compare(
             CertificateFile file,
             ClusterCertificates certificates,
-            Optional<Certificate> authority,
+            Map<Path, CertificateChain> authorities,
             List<String> faults)
             throws InterruptedException {
-        Optional<Certificate> found = FoundCertificate.at(layout.host(), file.target());
+        Optional<CertificateChain> found = FoundCertificate.chainAt(layout.host(), file.target());
         if (found.isEmpty()) {
             faults.add(file.target() + " is not a certificate");
             return;
         }
-        List<String> differences = differences(found.get(), request(file, certificates));
-        if (authority.isPresent() && !found.get().isSignedBy(authority.get())) {
-            differences.add("another authority signed it than " + certificates.authority());
+        CertificateRequest request = request(file, certificates);
+        List<String> differences = differences(found.get().leaf(), request);
+        Path signer =
+                request.profile() == CertificateProfile.PEER ? certificates.peerAuthority() : certificates.authority();
+        CertificateChain trusted = authorities.get(signer);
+        if (trusted != null && found.get().anchor(trusted.certificates()).isEmpty()) {
+            differences.add("another authority signed it than " + signer);
         }
         differences.forEach(difference -> faults.add(file.target() + ": " + difference));
     }
 
     private static CertificateRequest request(CertificateFile file, ClusterCertificates certificates) {
         return certificates.plan().requests().stream()
-                .filter(each -> each.files().certificate().equals(file.stored()))
+                .filter(each -> file.stored()
+                        .equals(certificates.folder(each) + each.files().certificate()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -3,6 +3,7 @@ package dev.quorate.change.adoption;
 import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateTemplate;
 import dev.quorate.adapter.x509.HostRules;
@@ -50,7 +51,8 @@ record FoundCertificates(List<FoundMember> members) {
                 new Names(extra(), loopback()),
                 base.clients(),
                 roles(mode, directory),
-                directory);
+                directory,
+                peerAuthority(mode, directory));
     }
 
     private IssueMode mode() {
@@ -157,10 +159,30 @@ record FoundCertificates(List<FoundMember> members) {
     }
 
     private Authority authority(Path directory) {
-        Authority base = Authority.DEFAULT;
         Setting trusted = first().path(Setting.TRUSTED_CA_FILE).isPresent()
                 ? Setting.TRUSTED_CA_FILE
                 : Setting.PEER_TRUSTED_CA_FILE;
+        return authority(trusted, Authority.DEFAULT, directory);
+    }
+
+    /** Present if the two ports trust different CAs, and each has a certificate of its own. */
+    private Optional<Authority> peerAuthority(IssueMode mode, Path directory) {
+        Optional<Path> ofClients = first().path(Setting.TRUSTED_CA_FILE);
+        Optional<Path> ofPeers = first().path(Setting.PEER_TRUSTED_CA_FILE);
+        Optional<CertificateChain> content = first().chain(Setting.TRUSTED_CA_FILE);
+        boolean separate = ofClients.isPresent()
+                && ofPeers.isPresent()
+                && !ofClients.equals(ofPeers)
+                && (content.isEmpty() || !content.equals(first().chain(Setting.PEER_TRUSTED_CA_FILE)))
+                && first().clientTls().needsCertificate()
+                && first().peerTls().needsCertificate()
+                && roles(mode, directory).containsKey(CertificateProfile.PEER);
+        return separate
+                ? Optional.of(authority(Setting.PEER_TRUSTED_CA_FILE, Authority.OF_PEERS, directory))
+                : Optional.empty();
+    }
+
+    private Authority authority(Setting trusted, Authority base, Path directory) {
         String file =
                 first().path(trusted).map(path -> relative(directory, path)).orElse(base.nodeFile());
         AuthorityRequest request =

@@ -3,25 +3,26 @@ package dev.quorate.change.certificate;
 import dev.quorate.change.node.AwaitedChanges;
 import dev.quorate.change.node.AwaitedChanges.Awaited;
 import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeFile;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.OutdatedProcess;
 import dev.quorate.change.node.RestartCause;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.certificate.DistributeCertificates;
+import dev.quorate.change.step.certificate.HostCertificates;
 import dev.quorate.change.step.certificate.RecordInstallations;
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.step.member.RestartSilentMember;
 import dev.quorate.change.step.member.StartMember;
+import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.RememberingStep;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.PkiStore;
-import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterAuthority;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,16 +41,16 @@ public final class CertificateInstallation {
 
     private final OperationContext cluster;
     private final PkiStore store;
-    private final Function<NodeLayout, List<NodeFile>> files;
+    private final Function<NodeLayout, HostCertificates> files;
     private final Map<NodeLayout, RememberingStep> distributions = new LinkedHashMap<>();
 
     private CertificateInstallation(
-            OperationContext cluster, Function<NodeLayout, List<NodeFile>> files, Supplier<Set<Path>> awaited) {
+            OperationContext cluster, Function<NodeLayout, HostCertificates> files, Supplier<Set<Path>> awaited) {
         this.cluster = cluster;
         this.store = cluster.pki();
         this.files = files;
         for (NodeLayout layout : cluster.current()) {
-            Step distribution = new DistributeCertificates(layout.host(), files.apply(layout), awaited);
+            Step distribution = new DistributeCertificates(files.apply(layout), awaited);
             distributions.put(layout, new RememberingStep(distribution));
         }
     }
@@ -61,19 +62,26 @@ public final class CertificateInstallation {
      * @param awaited the files on this machine that an earlier stage has yet to write
      */
     public static CertificateInstallation ofAll(OperationContext cluster, Path authority, Supplier<Set<Path>> awaited) {
-        Path store = cluster.pki().directory();
-        return new CertificateInstallation(cluster, layout -> layout.certificates(store, authority), awaited);
+        return new CertificateInstallation(
+                cluster, layout -> HostCertificates.of(layout, cluster.pki(), authority), awaited);
     }
 
-    /** Like {@link #ofAll}, but of the file {@code authority} only. */
-    public static CertificateInstallation ofAuthority(
-            OperationContext cluster, Path authority, Supplier<Set<Path>> awaited) {
-        Path store = cluster.pki().directory();
+    /** Like {@link #ofAll}, but also replaces peer certificates of a former CA, which no client sees. */
+    public static CertificateInstallation ofRenewed(OperationContext cluster, Supplier<Set<Path>> awaited) {
+        PkiStore store = cluster.pki();
         return new CertificateInstallation(
                 cluster,
-                layout -> layout.certificates(store, authority).stream()
-                        .filter(file -> file.source().equals(authority))
-                        .toList(),
+                layout -> HostCertificates.of(layout, store, store.authorityFile())
+                        .replacingPeer(),
+                awaited);
+    }
+
+    /** Like {@link #ofAll}, but of the certificates of the CAs only. */
+    public static CertificateInstallation ofAuthority(
+            OperationContext cluster, Path authority, Supplier<Set<Path>> awaited) {
+        return new CertificateInstallation(
+                cluster,
+                layout -> HostCertificates.of(layout, cluster.pki(), authority).onlyAuthorities(),
                 awaited);
     }
 
@@ -82,9 +90,10 @@ public final class CertificateInstallation {
     }
 
     public Stage record() {
-        Map<String, List<NodeFile>> byHost = new LinkedHashMap<>();
-        distributions.keySet().forEach(layout -> byHost.put(layout.host().name(), files.apply(layout)));
-        return Stage.of(new RecordInstallations(cluster.spec().name(), store, byHost));
+        return Stage.of(new RecordInstallations(
+                cluster.spec().name(),
+                store,
+                distributions.keySet().stream().map(files).toList()));
     }
 
     /** Starts members that are down, possibly because their certificates expired. */
@@ -94,6 +103,16 @@ public final class CertificateInstallation {
 
     public Stage restart(RestartRules rules) {
         return Stage.oneByOne(distributions.keySet(), layout -> restart(layout, causes(layout), rules));
+    }
+
+    /** Like {@link #restart(RestartRules)}, but only if {@code precondition} finds nothing wrong. */
+    public Stage restartAfter(CheckStep precondition, RestartRules rules) {
+        return Stage.oneByOne(distributions.keySet(), layout -> {
+            RestartCause cause = () -> precondition.inspect() instanceof StepState.Done
+                    ? RestartCause.first(causes(layout)).look()
+                    : StepState.done();
+            return restart(layout, List.of(cause), rules);
+        });
     }
 
     /** Like {@link #restart(RestartRules)}, but a dry run counts no votes: it would wait for each member that is still broken. */
@@ -139,19 +158,20 @@ public final class CertificateInstallation {
     /** That its CA will change, which only a dry run finds, and that it has changed. */
     private List<RestartCause> causes(NodeLayout layout) {
         Node node = layout.node();
-        Path trusted = new ClusterCertificates(layout.spec()).authority();
+        List<Path> trusted = ClusterAuthority.of(layout.spec()).stream()
+                .map(ClusterAuthority::nodeFile)
+                .toList();
         Awaited change = new Awaited(
                 Objects.requireNonNull(distributions.get(layout)),
                 "the authority it trusts changes",
-                each -> each.isOf(trusted));
-        return List.of(new AwaitedChanges(node, List.of(change)), new OutdatedProcess(node, List.of(trusted)));
+                each -> trusted.stream().anyMatch(each::isOf));
+        return List.of(new AwaitedChanges(node, List.of(change)), new OutdatedProcess(node, trusted));
     }
 
     /** Checks by TLS handshakes that members serve the certificates they were given. */
     public Stage check() {
         return Stage.parallel(
                 distributions.keySet(),
-                layout -> new CheckServed(
-                        layout, store.directory(), cluster.tools().patience()));
+                layout -> new CheckServed(files.apply(layout), cluster.tools().patience()));
     }
 }

@@ -7,23 +7,23 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.step.certificate.HostCertificates;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterCertificates.Pair;
 import dev.quorate.model.spec.ConfigurationSpec.Ports;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Checks by TLS handshakes that a member serves the certificates it was given, on its client port and its peer port. A port
  * that this machine cannot reach, for example behind a firewall, is only reported.
- *
- * @param store the directory of the certificates on this machine
  */
-record CheckServed(NodeLayout layout, Path store, Polling patience) implements Step {
+record CheckServed(HostCertificates files, Polling patience) implements Step {
 
     private static final Duration LONGEST = Duration.ofSeconds(3);
 
@@ -37,7 +37,7 @@ record CheckServed(NodeLayout layout, Path store, Polling patience) implements S
 
     @Override
     public String target() {
-        return layout.member().name();
+        return files.layout().member().name();
     }
 
     @Override
@@ -46,9 +46,10 @@ record CheckServed(NodeLayout layout, Path store, Polling patience) implements S
     }
 
     @Override
-    public StepState inspect() {
+    public StepState inspect() throws InterruptedException {
+        Map<Pair, Certificate> kept = files.kept();
         List<String> silent = new ArrayList<>();
-        for (Port port : ports()) {
+        for (Port port : ports(kept)) {
             try {
                 if (!Handshake.chain(port.endpoint(), LONGEST).leaf().equals(port.expected())) {
                     return StepState.needed(port.endpoint().authority() + " shows another certificate");
@@ -58,7 +59,15 @@ record CheckServed(NodeLayout layout, Path store, Polling patience) implements S
                         + e.failure().what());
             }
         }
-        return StepState.done(silent.isEmpty() ? "its ports show the new certificates" : "", silent);
+        String found = silent.isEmpty() && kept.isEmpty() ? "its ports show the new certificates" : "";
+        kept.forEach((pair, certificate) -> {
+            if (files.isServer(pair) && !files.keepsPeer()) {
+                silent.add(
+                        "it keeps its server certificate of the former CA, valid until %s; 'pki rotate-ca' replaces it"
+                                .formatted(certificate.validity().notAfter()));
+            }
+        });
+        return StepState.done(found, silent);
     }
 
     @Override
@@ -72,32 +81,33 @@ record CheckServed(NodeLayout layout, Path store, Polling patience) implements S
         }
     }
 
-    private List<Port> ports() {
+    private List<Port> ports(Map<Pair, Certificate> kept) {
+        NodeLayout layout = files.layout();
         ClusterCertificates certificates = new ClusterCertificates(layout.spec());
         Ports ports = layout.spec().configuration().ports();
         List<Port> secured = new ArrayList<>();
         if (layout.spec().tls().clients().needsCertificate()) {
-            secured.add(new Port(
-                    "client", endpoint(ports.client()), stored(certificates, certificates.server(layout.member()))));
+            secured.add(
+                    new Port("client", endpoint(ports.client()), expected(kept, certificates.server(layout.member()))));
         }
         if (layout.spec().tls().peers().needsCertificate()) {
-            secured.add(
-                    new Port("peer", endpoint(ports.peer()), stored(certificates, certificates.peer(layout.member()))));
+            secured.add(new Port("peer", endpoint(ports.peer()), expected(kept, certificates.peer(layout.member()))));
         }
         return secured;
     }
 
     private Endpoint endpoint(int port) {
-        String address = layout.member().address();
+        String address = files.layout().member().address();
         return new Endpoint("https://%s:%d".formatted(address.contains(":") ? "[" + address + "]" : address, port));
     }
 
-    /** The certificate on this machine that is installed at the path of {@code shown}. */
-    private Certificate stored(ClusterCertificates certificates, Pair shown) {
-        return certificates.filesFor(layout.member()).stream()
-                .filter(file -> file.target().equals(shown.certificate()))
-                .map(file -> PemFiles.certificates(store.resolve(file.stored())).getFirst())
-                .findFirst()
+    /** The certificate that the host keeps at the path of {@code shown}, or else the one of this machine that is installed there. */
+    private Certificate expected(Map<Pair, Certificate> kept, Pair shown) {
+        return Optional.ofNullable(kept.get(shown))
+                .or(() -> files.files().stream()
+                        .filter(file -> file.target().equals(shown.certificate()))
+                        .map(file -> PemFiles.certificates(file.source()).getFirst())
+                        .findFirst())
                 .orElseThrow(() -> new IllegalStateException("no file goes to " + shown.certificate()));
     }
 }

@@ -7,9 +7,8 @@ import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.FileNames;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.model.pki.AuthorityFiles;
 import dev.quorate.model.pki.PkiStore;
-import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
@@ -92,21 +91,9 @@ public final class ClientSettings {
                 "add \"clients: [client]\" to certificates in the cluster file");
     }
 
-    /**
-     * The CA certificate: the stored file, else the file it will be stored in. An imported certificate keeps its file
-     * name, a new one is called {@code ca.crt}.
-     */
+    /** The certificate of the CA that clients trust. See {@link ClusterAuthority#file}. */
     public static Path authority(ClusterSpec spec, PkiStore store) {
-        if (store.hasAuthority()) {
-            return store.authorityFile();
-        }
-        String name = spec.certificates()
-                .authority()
-                .source()
-                .map(source ->
-                        AuthorityFiles.find(source).certificate().getFileName().toString())
-                .orElse("ca.crt");
-        return store.directory().resolve(name);
+        return ClusterAuthority.ofClients(spec).file(store);
     }
 
     private static EtcdSettings of(ClusterSpec spec, Path authority, Path pki, FileNames client) {
@@ -125,11 +112,10 @@ public final class ClientSettings {
      * The first client certificate, else a member's certificate that allows client authentication: members require one.
      */
     private static Optional<FileNames> client(ClusterSpec spec) {
-        return new ClusterCertificates(spec)
-                .plan().requests().stream()
-                        .filter(request -> request.usages().authenticatesClients())
-                        .min(Comparator.comparing(request -> request.profile() != CertificateProfile.CLIENT))
-                        .map(CertificateRequest::files);
+        return ClusterAuthority.ofClients(spec).requests().stream()
+                .filter(request -> request.usages().authenticatesClients())
+                .min(Comparator.comparing(request -> request.profile() != CertificateProfile.CLIENT))
+                .map(CertificateRequest::files);
     }
 
     /**

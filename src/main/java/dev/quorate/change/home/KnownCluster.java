@@ -8,7 +8,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.model.pki.PkiStore;
-import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
@@ -89,14 +89,28 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterHo
 
     /** @throws OperatorException if the file changes the TLS mode of a port: a restarted member would be cut off from the others or from this machine */
     public void requireSameTls() {
+        if (AppliedFile.of(this)
+                .filter(before -> ClusterAuthority.of(before).size()
+                        != ClusterAuthority.of(spec).size())
+                .isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "certificates.peer-authority of %s cannot be added or removed one member at a time"
+                            .formatted(spec.name()),
+                    onlyWithOutage());
+        }
         if (changesTls()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "configuration.tls.clients and configuration.tls.peers of %s cannot be changed one member at a time"
                             .formatted(spec.name()),
-                    "undo the change in %s; or, with an outage: stop the clients, run 'snapshot save FILE', then 'recover restore FILE'"
-                            .formatted(document.file()));
+                    onlyWithOutage());
         }
+    }
+
+    private String onlyWithOutage() {
+        return "undo the change in %s; or, with an outage: stop the clients, run 'snapshot save FILE', then 'recover restore FILE'"
+                .formatted(document.file());
     }
 
     /** Whether a port has another TLS mode than when the hosts matched the file last. */
@@ -154,12 +168,12 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterHo
      * Opens the key of the CA if certificates are to be issued with it, so that a wrong passphrase is found before any change.
      */
     public void unlockAuthority(PassphraseSource passphrases) {
-        PkiStore store = pki(Clock.systemUTC());
-        if (store.hasAuthority()
-                && store.signsHere()
-                && !store.missing(new ClusterCertificates(spec).plan().requests())
-                        .isEmpty()) {
-            store.authority(passphrases);
+        PkiStore pki = pki(Clock.systemUTC());
+        for (ClusterAuthority authority : ClusterAuthority.of(spec)) {
+            PkiStore store = authority.store(pki);
+            if (authority.signsHere(pki) && !store.missing(authority.requests()).isEmpty()) {
+                store.authority(passphrases);
+            }
         }
     }
 

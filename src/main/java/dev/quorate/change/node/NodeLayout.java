@@ -10,7 +10,9 @@ import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.CertificateFile;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterCertificates.Pair;
 import dev.quorate.model.spec.ClusterSpec;
@@ -26,6 +28,7 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.Ownership;
 import dev.quorate.model.spec.ProfileSpec;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -222,6 +225,10 @@ public record NodeLayout(
         if (spec.tls().needsCertificates()) {
             files.add(new NodeFile(authority, certificates.authority(), access(FileAccess.PUBLIC)));
         }
+        if (spec.certificates().peerAuthority().isPresent()) {
+            Path ofPeers = ClusterAuthority.ofPeers(spec).file(PkiStore.at(store, Clock.systemUTC()));
+            files.add(new NodeFile(ofPeers, certificates.peerAuthority(), access(FileAccess.PUBLIC)));
+        }
         for (CertificateFile file : certificates.filesFor(member)) {
             files.add(new NodeFile(store.resolve(file.stored()), file.target(), accessTo(file)));
         }
@@ -287,7 +294,7 @@ public record NodeLayout(
         Set<Path> open = new LinkedHashSet<>();
         List<Path> files = new ArrayList<>();
         configurationFile().ifPresent(file -> files.add(file.path()));
-        certificates(Path.of("/"), Path.of("/ca")).forEach(file -> files.add(file.target()));
+        files.addAll(new ClusterCertificates(spec).targets(member));
         files.forEach(file -> addParents(file, open));
         List<NodeDirectory> directories = new ArrayList<>();
         if (!spec.service().onHosts()) {

@@ -21,6 +21,7 @@ import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.AwaitHealthy;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
@@ -182,17 +183,17 @@ public record OperationContext(
         if (!spec().tls().needsCertificates()) {
             return true;
         }
-        if (!home().isAdopted()
-                || AppliedFile.isWithoutCertificates(home())
-                || !pki().certificates().isEmpty()) {
+        if (!home().isAdopted() || AppliedFile.isWithoutCertificates(home())) {
             return false;
         }
         boolean needed = all.stream()
                 .anyMatch(member -> member.joins()
                         || member.move().filter(MemberMove::changesNames).isPresent());
-        boolean signer = pki().hasAuthority()
-                || spec().certificates().authority().source().isPresent();
-        return !(needed && signer);
+        return !(knowsAuthorities() && (needed || !pki().certificates().isEmpty()));
+    }
+
+    private boolean knowsAuthorities() {
+        return ClusterAuthority.of(spec()).stream().allMatch(authority -> authority.isKnown(pki()));
     }
 
     /** Checks that the members trust the CA of this machine. Left out until there are both. */
@@ -204,7 +205,10 @@ public record OperationContext(
                         pki(),
                         tools.clock(),
                         current().size() / 2))
-                .onlyIf(!cluster.isNew() && spec().tls().needsAuthority() && (pki().hasAuthority() || imported));
+                .onlyIf(!cluster.isNew()
+                        && spec().tls().needsAuthority()
+                        && (pki().hasAuthority() || imported)
+                        && (knowsAuthorities() || !keepsCertificates()));
     }
 
     /** @throws OperatorException if this machine has no certificate that members accept, and no plan will issue one */

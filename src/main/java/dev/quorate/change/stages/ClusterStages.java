@@ -4,24 +4,15 @@ import static dev.quorate.change.operation.OperationContext.nodes;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.adapter.x509.AuthorityRequest;
-import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.change.adoption.CheckCertificates;
-import dev.quorate.change.adoption.CompareCertificates;
-import dev.quorate.change.home.ClientSettings;
 import dev.quorate.change.home.JoinedMembers;
 import dev.quorate.change.node.FirewallRule;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.MemberMove;
-import dev.quorate.change.node.NodeFile;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.step.certificate.DistributeCertificates;
-import dev.quorate.change.step.certificate.ImportAuthority;
-import dev.quorate.change.step.certificate.IssueCertificates;
-import dev.quorate.change.step.certificate.RecordInstallations;
 import dev.quorate.change.step.host.AdmitUsers;
 import dev.quorate.change.step.host.CheckClocks;
 import dev.quorate.change.step.host.ConfigureFirewall;
@@ -40,19 +31,14 @@ import dev.quorate.change.step.member.StartMember;
 import dev.quorate.change.step.member.WriteReadCheck;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
-import dev.quorate.model.pki.PkiStore;
-import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.FirewallSpec;
-import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ProfileSpec;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -67,7 +53,7 @@ public final class ClusterStages {
     private final ClusterSpec spec;
     private final PlanOptions options;
     private final EtcdSource source;
-    private final PkiStore pki;
+    private final CertificateSteps certificates;
     private final List<NodeLayout> reached;
 
     /** The steps that install and configure each member. */
@@ -78,19 +64,17 @@ public final class ClusterStages {
         this.spec = cluster.spec();
         this.options = options;
         this.source = new EtcdSource(spec.etcd(), cluster.tools());
-        this.pki = cluster.pki();
+        this.certificates = new CertificateSteps(cluster, options.passphrases());
         this.reached = cluster.reached();
         this.members = reached.stream().map(this::steps).toList();
     }
 
     private MemberSteps steps(NodeLayout layout) {
-        Step certificates = cluster.keepsCertificates()
-                ? new CompareCertificates(layout, cluster.tools().clock())
-                : new DistributeCertificates(layout.host(), files(layout), this::awaited);
+
         return MemberSteps.of(
                 layout,
                 source.stepFor(layout),
-                certificates,
+                certificates.install(layout),
                 cluster.timestamp(),
                 cluster.home().isAdopted());
     }
@@ -114,6 +98,7 @@ public final class ClusterStages {
             steps.add(new CheckStoppedData(nodes(cluster.current()), running));
         }
         steps.addAll(source.checks(hosts()));
+        steps.addAll(source.packageChecks(reached));
         return new Stage("check hosts", Stage.Order.PARALLEL, steps);
     }
 
@@ -144,17 +129,11 @@ public final class ClusterStages {
     }
 
     public Stage importAuthority() {
-        return Stage.of(authoritySource()
-                        .map(from -> new ImportAuthority(spec.name(), pki, from, options.passphrases())))
-                .onlyIf(!cluster.keepsCertificates());
+        return certificates.importAuthorities();
     }
 
     public Stage issueCertificates() {
-        AuthorityRequest request = spec.certificates().authority().request();
-        Optional<AuthorityRequest> made = authoritySource().isPresent() ? Optional.empty() : Optional.of(request);
-        return Stage.of(new IssueCertificates(
-                        spec.name(), pki, new IssueCertificates.Signer(made, options.passphrases()), requests()))
-                .onlyIf(!cluster.keepsCertificates());
+        return certificates.issue();
     }
 
     /** Downloads or unpacks etcd for the hosts, on this machine. */
@@ -208,12 +187,7 @@ public final class ClusterStages {
 
     /** Records which certificates are on which host. */
     public Stage recordInstallations() {
-        if (cluster.keepsCertificates()) {
-            return Stage.NONE;
-        }
-        Map<String, List<NodeFile>> files = new LinkedHashMap<>();
-        reached.forEach(layout -> files.put(layout.host().name(), files(layout)));
-        return Stage.of(new RecordInstallations(spec.name(), pki, files));
+        return certificates.record();
     }
 
     public Stage writeConfigurations() {
@@ -368,31 +342,5 @@ public final class ClusterStages {
 
     private List<Host> hosts() {
         return reached.stream().map(NodeLayout::host).toList();
-    }
-
-    /** The files of certificates and keys that are still to be issued. */
-    private Set<Path> awaited() {
-        Set<Path> awaited = new LinkedHashSet<>();
-        for (CertificateRequest request : pki.missing(requests())) {
-            awaited.add(pki.directory().resolve(request.files().certificate()));
-            awaited.add(pki.directory().resolve(request.files().key()));
-        }
-        return awaited;
-    }
-
-    private List<CertificateRequest> requests() {
-        Map<String, Set<String>> former = formerAddresses(cluster);
-        List<NodeSpec> named = spec.members().stream()
-                .map(member -> member.withMoreNames(former.getOrDefault(member.name(), Set.of())))
-                .toList();
-        return new ClusterCertificates(spec.withMembers(named)).plan().requests();
-    }
-
-    private Optional<Path> authoritySource() {
-        return spec.certificates().authority().source();
-    }
-
-    private List<NodeFile> files(NodeLayout layout) {
-        return layout.certificates(pki.directory(), ClientSettings.authority(spec, pki));
     }
 }

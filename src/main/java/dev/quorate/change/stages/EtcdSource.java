@@ -10,10 +10,12 @@ import dev.quorate.change.node.NodeProgram;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.step.host.CheckArchive;
 import dev.quorate.change.step.host.CheckBinaries;
+import dev.quorate.change.step.host.CheckPackage;
 import dev.quorate.change.step.host.FetchBinaries;
 import dev.quorate.change.step.host.ForArchitecture;
 import dev.quorate.change.step.host.InstallBinaries;
 import dev.quorate.change.step.host.InstallPackage;
+import dev.quorate.change.step.host.SupplyEtcd;
 import dev.quorate.change.step.host.UnpackArchive;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -22,11 +24,13 @@ import dev.quorate.model.spec.EtcdSpec.Source;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How etcd gets onto the hosts of a cluster. */
 final class EtcdSource {
@@ -41,6 +45,7 @@ final class EtcdSource {
     private final EtcdBinaries binaries;
     private final Host here;
     private final Map<String, ProgramChoice> packed = new LinkedHashMap<>();
+    private final Map<String, CheckPackage> packageChecks = new HashMap<>();
 
     EtcdSource(EtcdSpec spec, OperationTools tools) {
         this.spec = spec;
@@ -97,9 +102,30 @@ final class EtcdSource {
         Node node = layout.node();
         return switch (spec.source()) {
             case Source.Release _, Source.File _ -> InstallBinaries.of(node, programs(layout, true));
-            case Source.Package(List<String> names) -> new InstallPackage(node, names);
-            case Source.Present _ -> new CheckBinaries(node);
+            case Source.Package(List<String> names) -> new InstallPackage(node, names, checkPackage(node, names));
+            case Source.Present _ ->
+                layout.spec().service().onHosts() && (layout.joins() || layout.joined())
+                        ? new SupplyEtcd(
+                                node,
+                                Stream.of(true, false)
+                                        .flatMap(member -> programs(layout, member).stream())
+                                        .toList(),
+                                binaries)
+                        : new CheckBinaries(node);
         };
+    }
+
+    /** Checks the packages of all hosts before any is installed. */
+    List<Step> packageChecks(List<NodeLayout> members) {
+        return spec.source() instanceof Source.Package(List<String> names)
+                ? members.stream()
+                        .<Step>map(layout -> checkPackage(layout.node(), names))
+                        .toList()
+                : List.of();
+    }
+
+    private CheckPackage checkPackage(Node node, List<String> names) {
+        return packageChecks.computeIfAbsent(node.name(), _ -> new CheckPackage(node, names.getFirst()));
     }
 
     /** Installs only the member's etcd, at {@code place} instead of its usual path. */

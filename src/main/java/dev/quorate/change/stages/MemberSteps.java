@@ -124,10 +124,12 @@ public record MemberSteps(
         if (!layout.spec().tls().needsAuthority()) {
             return causesButCertificates();
         }
-        Path authority = new ClusterCertificates(layout.spec()).authority();
+        List<Path> trusted = new ClusterCertificates(layout.spec()).trusted();
         return causes(Stream.concat(
-                Stream.of(
-                        new Awaited(certificates, "the authority it trusts changes", change -> change.isOf(authority))),
+                Stream.of(new Awaited(
+                        certificates,
+                        "the authority it trusts changes",
+                        change -> trusted.stream().anyMatch(change::isOf))),
                 ofVersion()));
     }
 
@@ -155,7 +157,7 @@ public record MemberSteps(
         List<Path> files = new ArrayList<>();
         layout.configurationFile().ifPresent(file -> files.add(file.path()));
         files.addAll(layout.spec().service().startedFrom());
-        new ClusterCertificates(layout.spec()).trusted().ifPresent(files::add);
+        files.addAll(new ClusterCertificates(layout.spec()).trusted());
         return files;
     }
 }

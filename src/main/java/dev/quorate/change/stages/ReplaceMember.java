@@ -11,7 +11,6 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.SnapshotTaker;
-import dev.quorate.change.step.host.CheckBinaries;
 import dev.quorate.change.step.host.CheckHost;
 import dev.quorate.change.step.member.CheckRejoin;
 import dev.quorate.change.step.member.CheckRoomToJoin;
@@ -103,6 +102,8 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
                 List.of(stages.importAuthority(), staying.checkAuthority()),
                 leaves ? check(cluster, joining, install) : List.of(),
                 preparation.here(),
+                List.of(stages.installEtcd()
+                        .onlyIf(leaves && cluster.spec().etcd().source() instanceof EtcdSpec.Source.Present)),
                 leaves ? Stage.sequence(isolation, leave(cluster)) : List.of(),
                 List.of(
                         ObsoleteRules.afterLeaving(old, staying),
@@ -145,9 +146,7 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
     private static Stage checkSupplied(OperationContext joining) {
         NodeLayout layout = joining.reached().getFirst();
         List<Step> checks = new ArrayList<>();
-        if (joining.spec().etcd().source() instanceof EtcdSpec.Source.Present) {
-            checks.add(new CheckBinaries(layout.node()));
-        }
+
         if (joining.keepsCertificates() && joining.spec().tls().needsCertificates()) {
             checks.add(new CheckCertificates(layout, joining.tools().clock()));
         }

@@ -66,6 +66,11 @@ public final class PkiStore {
         return folder.directory();
     }
 
+    /** The store in the folder {@code name} of this one. */
+    public PkiStore below(String name) {
+        return at(folder.file(name), folder.clock());
+    }
+
     StoreFolder folder() {
         return folder;
     }

@@ -18,6 +18,7 @@ import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -89,8 +90,10 @@ public final class StoreRenewals {
                     "have it signed there again, then import it with pki import");
         }
         CertificateAuthority renewed = authority.renewed();
-        store.putAuthority(
-                new CertificateChain(List.of(renewed.certificate())), Optional.empty(), store.authorityFiles());
+        // the other CAs in its file stay trusted
+        List<Certificate> trusted = new ArrayList<>(store.authorityChain().certificates());
+        trusted.set(0, renewed.certificate());
+        store.putAuthority(new CertificateChain(trusted), Optional.empty(), store.authorityFiles());
         return renewed;
     }
 

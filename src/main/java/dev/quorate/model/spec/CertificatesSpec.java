@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param clients the names of the client certificates
  * @param roles the roles that differ from their default, {@link Role#of}
  * @param directory the certificate directory on each host; the files of a role are relative to it
+ * @param peerAuthority signs the peer certificates, if {@code authority} is only for the client port
  */
 public record CertificatesSpec(
         IssueMode mode,
@@ -27,7 +28,8 @@ public record CertificatesSpec(
         Names names,
         List<String> clients,
         Map<CertificateProfile, Role> roles,
-        Path directory) {
+        Path directory,
+        Optional<Authority> peerAuthority) {
 
     /**
      * The certificate authority that signs the certificates.
@@ -39,6 +41,13 @@ public record CertificatesSpec(
     public record Authority(AuthorityRequest request, Optional<Path> source, String nodeFile) {
         public static final Authority DEFAULT =
                 new Authority(AuthorityRequest.of(Subject.ofCommonName("etcd CA")), Optional.empty(), "ca.crt");
+
+        public static final Authority OF_PEERS = new Authority(
+                AuthorityRequest.of(Subject.ofCommonName("etcd peer CA")), Optional.empty(), "peer-ca.crt");
+
+        private Authority below(Path root) {
+            return new Authority(request, source, HostPaths.below(root, nodeFile));
+        }
     }
 
     /**
@@ -91,19 +100,42 @@ public record CertificatesSpec(
         roles = Collections.unmodifiableMap(ordered);
     }
 
+    /** With one authority for clients and peers. */
+    public CertificatesSpec(
+            IssueMode mode,
+            Authority authority,
+            String sharedName,
+            Names names,
+            List<String> clients,
+            Map<CertificateProfile, Role> roles,
+            Path directory) {
+        this(mode, authority, sharedName, names, clients, roles, directory, Optional.empty());
+    }
+
+    public CertificatesSpec withPeerAuthority(Optional<Authority> ofPeers) {
+        return new CertificatesSpec(mode, authority, sharedName, names, clients, roles, directory, ofPeers);
+    }
+
     public CertificatesSpec withAuthority(Authority newAuthority) {
-        return new CertificatesSpec(mode, newAuthority, sharedName, names, clients, roles, directory);
+        return new CertificatesSpec(mode, newAuthority, sharedName, names, clients, roles, directory, peerAuthority);
     }
 
     public CertificatesSpec withDirectory(Path newDirectory) {
-        return new CertificatesSpec(mode, authority, sharedName, names, clients, roles, newDirectory);
+        return new CertificatesSpec(mode, authority, sharedName, names, clients, roles, newDirectory, peerAuthority);
     }
 
     CertificatesSpec below(Path root) {
         Map<CertificateProfile, Role> moved = new EnumMap<>(CertificateProfile.class);
         roles.forEach((profile, role) -> moved.put(profile, role.below(root)));
-        Authority there = new Authority(authority.request, authority.source, HostPaths.below(root, authority.nodeFile));
-        return new CertificatesSpec(mode, there, sharedName, names, clients, moved, HostPaths.below(root, directory));
+        return new CertificatesSpec(
+                mode,
+                authority.below(root),
+                sharedName,
+                names,
+                clients,
+                moved,
+                HostPaths.below(root, directory),
+                peerAuthority.map(ofPeers -> ofPeers.below(root)));
     }
 
     public Role role(CertificateProfile profile) {

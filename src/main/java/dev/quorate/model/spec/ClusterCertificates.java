@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Which certificates a cluster needs, and where they go. */
 public record ClusterCertificates(ClusterSpec spec) {
@@ -81,11 +82,26 @@ public record ClusterCertificates(ClusterSpec spec) {
         for (CertificateRequest request : plan().requests()) {
             if (belongsTo(request, member) && isUsed(request.profile())) {
                 Pair pair = target(request, member);
-                files.add(new CertificateFile(request.files().certificate(), pair.certificate(), false));
-                files.add(new CertificateFile(request.files().key(), pair.key(), true));
+                files.add(new CertificateFile(
+                        folder(request) + request.files().certificate(), pair.certificate(), false));
+                files.add(new CertificateFile(folder(request) + request.files().key(), pair.key(), true));
             }
         }
         return files;
+    }
+
+    /** The paths of all certificates and keys on the host of {@code member}, those of the CAs first. */
+    public List<Path> targets(NodeSpec member) {
+        Stream<Path> authorities = ClusterAuthority.of(spec).stream()
+                .filter(_ -> spec.tls().needsCertificates())
+                .map(ClusterAuthority::nodeFile);
+        return Stream.concat(authorities, filesFor(member).stream().map(CertificateFile::target))
+                .toList();
+    }
+
+    /** The folder of a certificate in the cluster's store, as the start of its name. */
+    public String folder(CertificateRequest request) {
+        return ClusterAuthority.ofClients(spec).signs(request.profile()) ? "" : ClusterAuthority.PEER_FOLDER + "/";
     }
 
     private boolean isUsed(CertificateProfile profile) {
@@ -108,15 +124,18 @@ public record ClusterCertificates(ClusterSpec spec) {
         return pairs.stream().distinct().toList();
     }
 
-    /** The certificate of the CA that members are configured with, if they verify anybody. */
-    public Optional<Path> trusted() {
-        return Optional.of(authority()).filter(_ -> spec.tls().needsAuthority());
+    /** The certificates of the CAs that members are configured with; none if they verify nobody. */
+    public List<Path> trusted() {
+        return ClusterAuthority.of(spec).stream()
+                .filter(ClusterAuthority::isTrusted)
+                .map(ClusterAuthority::nodeFile)
+                .toList();
     }
 
-    /** A certificate on the host of {@code member} for use as a client; empty if clients need none. A peer certificate always allows that use. */
+    /** A certificate on the host of {@code member} for use as a client; empty if clients need none. A peer certificate always allows that use, unless another CA signed it. */
     public Optional<Pair> forLogin(NodeSpec member) {
         return spec.tls().clients() == TlsMode.MUTUAL
-                ? Optional.of(served(member).getLast())
+                ? Optional.of(ClusterAuthority.ofClients(spec).served(member).getLast())
                 : Optional.empty();
     }
 
@@ -146,6 +165,11 @@ public record ClusterCertificates(ClusterSpec spec) {
     /** The path of the authority's certificate on a host. */
     public Path authority() {
         return onHost(spec.certificates().authority().nodeFile());
+    }
+
+    /** Like {@link #authority}, of the CA that signs peer certificates. */
+    public Path peerAuthority() {
+        return ClusterAuthority.ofPeers(spec).nodeFile();
     }
 
     /** The certificate and key that {@code member} uses for clients. */
@@ -196,6 +220,6 @@ public record ClusterCertificates(ClusterSpec spec) {
     NodeSettings applyTo(NodeSettings settings, NodeSpec member) {
         NodeSettings forClients =
                 PortSettings.CLIENTS.applyTo(settings, spec.tls().clients(), server(member), authority());
-        return PortSettings.PEERS.applyTo(forClients, spec.tls().peers(), peer(member), authority());
+        return PortSettings.PEERS.applyTo(forClients, spec.tls().peers(), peer(member), peerAuthority());
     }
 }

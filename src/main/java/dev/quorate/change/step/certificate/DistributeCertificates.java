@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,9 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
     public static final String TITLE = "distribute certificates";
 
     private final Host host;
-    private final List<NodeFile> files;
+    private final Optional<HostCertificates> member;
+    private volatile List<NodeFile> files;
+    private volatile List<String> notes = List.of();
     private final Supplier<Set<Path>> awaited;
 
     private volatile boolean exposed;
@@ -40,6 +43,17 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
 
     /** @param awaited the files on the operator's machine that are still to be issued, or issued again */
     public DistributeCertificates(Host host, List<NodeFile> files, Supplier<Set<Path>> awaited) {
+        this(host, files, awaited, Optional.empty());
+    }
+
+    /** Leaves out the certificates that the host keeps. */
+    public DistributeCertificates(HostCertificates member, Supplier<Set<Path>> awaited) {
+        this(member.layout().host(), member.files(), awaited, Optional.of(member));
+    }
+
+    private DistributeCertificates(
+            Host host, List<NodeFile> files, Supplier<Set<Path>> awaited, Optional<HostCertificates> member) {
+        this.member = member;
         this.host = host;
         this.files = List.copyOf(files);
         this.awaited = awaited;
@@ -57,6 +71,9 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
 
     @Override
     protected PresentFiles find() throws InterruptedException {
+        if (member.isPresent()) {
+            files = member.get().wanted();
+        }
         return PresentFiles.of(host, files.stream().map(NodeFile::target).toList());
     }
 
@@ -132,5 +149,12 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
             }
         }
         host.files().writeAll(different);
+        List<Path> written = different.stream().map(NewFile::path).toList();
+        notes = member.map(own -> own.adviceAfter(written)).orElse(List.of());
+    }
+
+    @Override
+    public List<String> notes() {
+        return notes;
     }
 }

@@ -6,18 +6,20 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.Installation;
 import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterAuthority;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Records in the store which certificate is on which host, for a later renewal or revocation.
  *
- * @param files the files of each host
+ * @param store the cluster's store
  */
-public record RecordInstallations(String cluster, PkiStore store, Map<String, List<NodeFile>> files) implements Step {
+public record RecordInstallations(String cluster, PkiStore store, List<HostCertificates> hosts) implements Step {
 
     public RecordInstallations {
-        files = Map.copyOf(files);
+        hosts = List.copyOf(hosts);
     }
 
     @Override
@@ -31,30 +33,46 @@ public record RecordInstallations(String cluster, PkiStore store, Map<String, Li
     }
 
     @Override
-    public StepState inspect() {
+    public StepState inspect() throws InterruptedException {
         if (!store.hasAuthority()) {
             return StepState.unknownUntil(IssueCertificates.TITLE);
         }
-        List<String> unrecorded = unrecorded().stream()
-                .map(each -> each.certificate().name() + " at " + each.where())
-                .toList();
+        List<String> unrecorded = new ArrayList<>();
+        for (PkiStore signer : stores()) {
+            unrecorded(signer).forEach(each -> unrecorded.add(each.certificate().name() + " at " + each.where()));
+        }
         return unrecorded.isEmpty() ? StepState.done() : StepState.needed("not on record", unrecorded);
     }
 
     @Override
-    public void apply() {
-        store.record(unrecorded());
+    public void apply() throws InterruptedException {
+        for (PkiStore signer : stores()) {
+            signer.record(unrecorded(signer));
+        }
     }
 
-    private List<Installation> unrecorded() {
-        List<IssuedCertificate> issued = store.certificates();
-        return files.entrySet().stream()
-                .flatMap(host -> host.getValue().stream()
-                        .flatMap(file -> issued.stream()
-                                .filter(each -> each.certificateFile().equals(file.source()))
-                                .map(each -> new Installation(each, host.getKey() + ":" + file.target()))))
-                .filter(installation -> !store.knows(installation))
-                .sorted((one, other) -> one.where().compareTo(other.where()))
+    private List<PkiStore> stores() {
+        return hosts.stream()
+                .limit(1)
+                .flatMap(host -> ClusterAuthority.of(host.layout().spec()).stream())
+                .map(authority -> authority.store(store))
+                .toList();
+    }
+
+    private List<Installation> unrecorded(PkiStore signer) throws InterruptedException {
+        List<IssuedCertificate> issued = signer.certificates();
+        List<Installation> all = new ArrayList<>();
+        for (HostCertificates host : hosts) {
+            for (NodeFile file : host.wanted()) {
+                String where = host.layout().host().name() + ":" + file.target();
+                issued.stream()
+                        .filter(each -> each.certificateFile().equals(file.source()))
+                        .forEach(each -> all.add(new Installation(each, where)));
+            }
+        }
+        return all.stream()
+                .filter(installation -> !signer.knows(installation))
+                .sorted(Comparator.comparing(Installation::where))
                 .toList();
     }
 }

@@ -14,12 +14,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Installs the distribution's etcd package. Such a package starts an etcd of its own as soon as it is installed, so the unit
  * is masked meanwhile, until the next boot at most.
  */
-public record InstallPackage(Node node, List<String> packages) implements Step {
+public record InstallPackage(Node node, List<String> packages, CheckPackage check) implements Step {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final Path MASK = Path.of("/run/systemd/system/etcd.service");
@@ -45,16 +46,15 @@ public record InstallPackage(Node node, List<String> packages) implements Step {
         Path etcd = node.program().etcd();
         EtcdVersion wanted = node.program().version();
         Optional<EtcdVersion> version = EtcdProgram.versionAt(node.host(), etcd);
+        if (check.of(version) instanceof StepState.Blocked blocked) {
+            return blocked;
+        }
         if (version.isEmpty()) {
             return StepState.needed(
                     "there is no " + etcd,
                     List.of(mask().toString(), "install " + String.join(" ", packages), unmask().toString()));
         }
-        if (!version.get().equals(wanted)) {
-            return StepState.blocked(
-                    "%s is etcd %s, not %s".formatted(etcd, version.get(), wanted),
-                    "give that version in the cluster file, or install from a release");
-        }
+
         if (node.host().files().stat(MASK).isPresent()) {
             return StepState.needed("a mask is left", List.of(unmask().toString()));
         }
@@ -88,7 +88,9 @@ public record InstallPackage(Node node, List<String> packages) implements Step {
     }
 
     ShellCommand installation() {
-        return INSTALL.changes(packages.toArray()).within(LIMIT);
+        return INSTALL.changes(Stream.concat(Stream.of(node.program().version().toString()), packages.stream())
+                        .toArray())
+                .within(LIMIT);
     }
 
     private static ShellCommand mask() {

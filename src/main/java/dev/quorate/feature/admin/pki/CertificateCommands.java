@@ -103,7 +103,9 @@ final class CertificateCommands implements CommandGroup {
 
     private void expiring(Invocation line) {
         Duration time = line.get(PkiFlags.WITHIN);
-        CertificateListView ending = new StoredCertificates(stores.existing(line), stores.clock()).endingWithin(time);
+        StoredCertificates stored = new StoredCertificates(stores.existing(line), stores.clock());
+        stored.remark().ifPresent(line::note);
+        CertificateListView ending = stored.endingWithin(time);
         if (ending.rows().isEmpty()) {
             line.note("no certificate expires within " + DurationText.text(time));
         }

@@ -5,7 +5,6 @@ import dev.quorate.adapter.x509.IssuedCertificate;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.kernel.output.View;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRenewals;
 import dev.quorate.model.pki.StoreRevocations;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Renews certificates of a store. */
 final class CertificateRenewal {
@@ -42,6 +42,15 @@ final class CertificateRenewal {
                         "nothing selected to renew",
                         "name certificates, or use --all, --within 30d or --ca");
             }
+        }
+
+        /** The same choice with only the names that pass {@code test}; empty if nothing is left of it. */
+        Optional<Choice> only(Predicate<String> test) {
+            List<String> left = names.stream().filter(test).toList();
+            if (names.isEmpty() || !left.isEmpty()) {
+                return Optional.of(new Choice(left, all, within, authority, newKey));
+            }
+            return authority ? Optional.of(new Choice(left, false, Optional.empty(), true, newKey)) : Optional.empty();
         }
     }
 
@@ -119,12 +128,12 @@ final class CertificateRenewal {
         return files;
     }
 
-    View preview(Choice choice) {
+    CertificateListView preview(Choice choice) {
         return new CertificateListView(
                 chosen(choice).stream().map(each -> row(each, "would renew")).toList(), clock.instant());
     }
 
-    View renew(CertificateAuthority authority, Choice choice) {
+    CertificateListView renew(CertificateAuthority authority, Choice choice) {
         List<CertificateListView.Row> rows = new ArrayList<>();
         CertificateAuthority signing = choice.authority() ? renewals.renewAuthority(authority) : authority;
         if (choice.authority()) {

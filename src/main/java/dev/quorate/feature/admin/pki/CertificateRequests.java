@@ -14,6 +14,7 @@ import dev.quorate.kernel.command.Values;
 import dev.quorate.model.pki.IssueMode;
 import dev.quorate.model.pki.PkiPlan;
 import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
 import java.nio.file.Files;
@@ -32,11 +33,13 @@ final class CertificateRequests {
     private final Optional<RequestFile> file;
     private final Optional<PkiPlan> ofFile;
     private final Templates templates;
+    private final Optional<ClusterAuthority> authority;
 
     /** @param cluster the cluster file, if there is one */
     CertificateRequests(Values line, PkiStore store, Optional<RequestFile> file, Optional<ClusterSpec> cluster) {
         this.line = line;
         this.file = file;
+        this.authority = cluster.map(ClusterAuthority::ofClients);
         this.policy = policy(store);
         this.ofFile = cluster.map(spec -> new ClusterCertificates(spec).plan());
         this.templates =
@@ -69,6 +72,17 @@ final class CertificateRequests {
      * profile nor names.
      */
     CertificateRequest one(String name) {
+        CertificateRequest request = find(name);
+        if (!isSignedHere(request.profile())) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    name + " is a peer certificate, and the peers of this cluster have a CA of their own",
+                    "'cluster up' issues them; for another, give the folder pki/peer of the cluster with --directory");
+        }
+        return request;
+    }
+
+    private CertificateRequest find(String name) {
         if (!line.given(IssueFlags.PROFILE) && !line.given(IssueFlags.NAMES) && ofFile.isPresent()) {
             Optional<CertificateRequest> planned = planOf(Optional.empty()).requests().stream()
                     .filter(request -> request.name().equals(name))
@@ -117,7 +131,14 @@ final class CertificateRequests {
                             templates.all())
                     .requests();
         }
-        return planOf(sharedName).requests();
+        return planOf(sharedName).requests().stream()
+                .filter(request -> isSignedHere(request.profile()))
+                .toList();
+    }
+
+    /** False for peer certificates if the cluster has a separate CA for them. */
+    private boolean isSignedHere(CertificateProfile profile) {
+        return authority.map(signer -> signer.signs(profile)).orElse(true);
     }
 
     private PkiPlan planOf(Optional<String> sharedName) {

@@ -23,8 +23,7 @@ record InstallCertificates(RestartRules rules, Optional<PendingRenewal> renewal)
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
-        CertificateInstallation installation =
-                CertificateInstallation.ofAll(cluster, cluster.pki().authorityFile(), this::awaited);
+        CertificateInstallation installation = CertificateInstallation.ofRenewed(cluster, this::awaited);
         return List.of(
                 Stage.of(renewal.map(pending -> pending.step(cluster.spec().name())))
                         .onlyIf(!awaited().isEmpty()),

@@ -204,16 +204,7 @@ final class IssueCommands implements CommandGroup {
     }
 
     private PendingRenewal renewal(Invocation line) {
-        PkiStore store = stores.of(line);
-        CertificateRenewal renewing = new CertificateRenewal(store, stores.clock());
-        CertificateRenewal.Choice choice = choice(line);
-        renewing.requireNoRevoked(choice);
-        renewing.requirePlainKeys(choice);
-        return new PendingRenewal(renewing, choice, () -> {
-            CertificateAuthority authority = passphrases.authority(line, store);
-            renewing.notes(authority, choice).forEach(line::note);
-            line.print(renewing.renew(authority, choice));
-        });
+        return new PendingRenewal(line, stores.of(line), choice(line), passphrases, stores.clock());
     }
 
     private static CertificateRenewal.Choice choice(Invocation line) {

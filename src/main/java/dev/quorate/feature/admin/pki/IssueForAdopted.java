@@ -1,6 +1,8 @@
 package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
@@ -11,7 +13,7 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.pki.PkiStore;
-import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterAuthority;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,25 +27,37 @@ record IssueForAdopted(String name, SharedServices shared, PassphraseSource pass
 
     /** Does nothing unless {@code cluster} was adopted and lacks certificates. */
     void runIfNeeded(Invocation line, KnownCluster cluster) throws Exception {
-        PkiStore store = cluster.pki(shared.clock());
-        if (cluster.home().isAdopted()
-                && store.hasAuthority()
-                && new ClusterCertificates(cluster.spec())
-                        .plan().requests().stream()
-                                .anyMatch(request -> store.find(request.name()).isEmpty())) {
+        PkiStore pki = cluster.pki(shared.clock());
+        if (!cluster.home().isAdopted() || !pki.hasAuthority()) {
+            return;
+        }
+        for (ClusterAuthority authority : ClusterAuthority.of(cluster.spec())) {
+            if (!authority.store(pki).hasAuthority()) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "the %s of %s is not on this machine"
+                                .formatted(authority.word(), cluster.spec().name()),
+                        "import it with '%s'; if its key is lost, run 'recover certificates --new-ca'"
+                                .formatted(authority.importLine()));
+            }
+        }
+        if (ClusterAuthority.of(cluster.spec()).stream()
+                .anyMatch(authority -> authority.requests().stream()
+                        .anyMatch(request ->
+                                authority.store(pki).find(request.name()).isEmpty()))) {
             shared.operations().run(line, cluster, this);
         }
     }
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
+        var signer = new IssueCertificates.Signer(Optional.empty(), passphrases);
         return List.of(
                 cluster.checkAuthority(),
-                Stage.of(new IssueCertificates(
-                        cluster.spec().name(),
-                        cluster.pki(),
-                        new IssueCertificates.Signer(Optional.empty(), passphrases),
-                        new ClusterCertificates(cluster.spec()).plan().requests())));
+                Stage.oneByOne(
+                        ClusterAuthority.of(cluster.spec()),
+                        authority -> new IssueCertificates(
+                                authority.target(), authority.store(cluster.pki()), signer, authority.requests())));
     }
 
     @Override

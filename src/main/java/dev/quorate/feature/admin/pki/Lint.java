@@ -26,12 +26,15 @@ final class Lint {
     Lint(PkiStore store, Instant now) {
         this.store = store;
         this.now = now;
-        this.certificates = store.certificates();
+        this.certificates = Stores.withPeers(store).stream()
+                .flatMap(each -> each.certificates().stream())
+                .toList();
     }
 
     LintView check(TargetSources.Learned learned) {
         findings.addAll(learned.findings());
-        new StoreChecks(store, now).ofAll().check(certificates, findings);
+        Stores.withPeers(store)
+                .forEach(each -> new StoreChecks(each, now).ofAll().check(each.certificates(), findings));
         MemberCertificates shown = new MemberCertificates(store, certificates);
         for (LintTarget target : learned.targets()) {
             check(target, shown.server(target), shown.peer(target));

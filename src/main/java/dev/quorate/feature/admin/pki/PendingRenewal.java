@@ -1,34 +1,63 @@
 package dev.quorate.feature.admin.pki;
 
+import dev.quorate.adapter.x509.CertificateAuthority;
 import dev.quorate.change.certificate.StoreStep;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.View;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.session.passphrase.Passphrases;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A renewal on this machine that a plan shows before it is made. */
+/** A renewal on this machine that a plan shows before it is made. Each certificate is renewed by the CA of its own store. */
 final class PendingRenewal {
 
-    private final CertificateRenewal renewal;
-    private final CertificateRenewal.Choice choice;
-    private final Runnable work;
+    private record Part(PkiStore store, CertificateRenewal renewal, CertificateRenewal.Choice choice) {}
+
+    private final List<Part> parts = new ArrayList<>();
+    private final Invocation line;
+    private final Passphrases passphrases;
+    private final Clock clock;
     private volatile boolean done;
 
-    /** @param work renews {@code choice} and shows the result */
-    PendingRenewal(CertificateRenewal renewal, CertificateRenewal.Choice choice, Runnable work) {
-        this.renewal = renewal;
-        this.choice = choice;
-        this.work = work;
+    /** @throws OperatorException if a certificate of {@code choice} must not be renewed */
+    PendingRenewal(
+            Invocation line, PkiStore pki, CertificateRenewal.Choice choice, Passphrases passphrases, Clock clock) {
+        this.line = line;
+        this.passphrases = passphrases;
+        this.clock = clock;
+        List<PkiStore> stores = Stores.withPeers(pki);
+        for (PkiStore store : stores) {
+            choice.only(name -> store.equals(stores.getLast().find(name).isPresent() ? stores.getLast() : pki))
+                    .ifPresent(own -> parts.add(new Part(store, new CertificateRenewal(store, clock), own)));
+        }
+        for (Part part : parts) {
+            part.renewal().requireNoRevoked(part.choice());
+            part.renewal().requirePlainKeys(part.choice());
+        }
     }
 
     /** The files that are still to be replaced. */
     List<Path> files() {
-        return done ? List.of() : renewal.files(choice);
+        return done
+                ? List.of()
+                : parts.stream()
+                        .flatMap(part -> part.renewal().files(part.choice()).stream())
+                        .toList();
     }
 
     View preview() {
-        return renewal.preview(choice);
+        return new CertificateListView(
+                parts.stream()
+                        .flatMap(part -> part.renewal().preview(part.choice()).rows().stream())
+                        .toList(),
+                clock.instant());
     }
 
     Step step(String cluster) {
@@ -37,8 +66,16 @@ final class PendingRenewal {
         return new StoreStep("renew certificates", cluster, names, () -> files().isEmpty(), this::apply);
     }
 
+    /** Opens all keys first, so that a wrong passphrase leaves everything as it was. */
     void apply() {
-        work.run();
+        Map<Part, CertificateAuthority> signers = new LinkedHashMap<>();
+        parts.forEach(part -> signers.put(part, passphrases.authority(line, part.store())));
+        List<CertificateListView.Row> rows = new ArrayList<>();
+        signers.forEach((part, authority) -> {
+            part.renewal().notes(authority, part.choice()).forEach(line::note);
+            rows.addAll(part.renewal().renew(authority, part.choice()).rows());
+        });
+        line.print(new CertificateListView(rows, clock.instant()));
         done = true;
     }
 }

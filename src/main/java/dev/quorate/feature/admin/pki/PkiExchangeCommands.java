@@ -33,6 +33,8 @@ final class PkiExchangeCommands implements CommandGroup {
             "profile", ValueTypes.choice(CertificateProfile.class), "its profile (default: found from its usages)");
     static final Flag<Boolean> REPLACE =
             Flag.bool("replace", "replaces the existing CA with another; the old one is moved aside");
+    private static final Flag<Boolean> PEER =
+            Flag.bool("peer", "imports into the PKI of the peers, if they have a CA of their own");
     private static final Argument<String> EXPORTED =
             Argument.required("name", PkiValues.CERTIFICATE, "the certificate in the PKI");
     private static final Flag<Format> FORMAT = Flag.value(
@@ -82,13 +84,13 @@ final class PkiExchangeCommands implements CommandGroup {
                 .details(IMPORT_DETAILS)
                 .effect(Effect.WRITES)
                 .arguments(CERTIFICATE, KEY)
-                .flags(PkiFlags.DIRECTORY, NAME, PROFILE, IssueFlags.POLICY, REPLACE)
+                .flags(PkiFlags.DIRECTORY, NAME, PROFILE, IssueFlags.POLICY, REPLACE, PEER)
                 .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
                 .runs(this::importing);
     }
 
     private void importing(Invocation line) {
-        PkiStore store = stores.of(line);
+        PkiStore store = line.get(PEER) ? stores.ofPeers(line) : stores.of(line);
         CertificateImport importing = new CertificateImport(store, passphrases.of(line), stores.clock());
         if (line.dryRun()) {
             line.print(importing.preview(line));

@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.IssuedCertificate;
+import dev.quorate.model.pki.FormerAuthorities;
 import dev.quorate.model.pki.IndexEntry;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A store's certificates as rows, the CA's first. */
@@ -37,11 +39,24 @@ final class StoredCertificates {
     }
 
     private List<CertificateListView.Row> rows() {
+        return Stores.withPeers(store).stream()
+                .flatMap(each -> rows(each, each.equals(store) ? PkiStore.AUTHORITY : "peer-ca").stream())
+                .toList();
+    }
+
+    /** What the rows do not show: certificates that members keep although this store has others for them. */
+    Optional<String> remark() {
+        return Optional.of(
+                        "members may still have certificates of the former CA: 'pki list --served' shows when they expire")
+                .filter(_ -> Stores.withPeers(store).stream().anyMatch(each -> new FormerAuthorities(each).exist()));
+    }
+
+    private List<CertificateListView.Row> rows(PkiStore store, String authority) {
         Set<String> revoked = new StoreRevocations(store).serials();
         Map<String, IndexEntry> installations = store.installations();
         List<CertificateListView.Row> rows = new ArrayList<>();
         if (store.hasAuthority()) {
-            rows.add(row(PkiStore.AUTHORITY, "ca", store.authorityCertificate(), revoked, installations));
+            rows.add(row(authority, "ca", store.authorityCertificate(), revoked, installations));
         }
         for (IssuedCertificate issued : store.certificates()) {
             rows.add(row(issued.name(), issued.profile().word(), issued.certificate(), revoked, installations));

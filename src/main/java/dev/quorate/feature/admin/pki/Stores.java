@@ -1,11 +1,11 @@
 package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.x509.Certificate;
-import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterFile;
@@ -46,6 +46,27 @@ final class Stores {
         return store;
     }
 
+    /** @throws OperatorException if the cluster file has one CA for clients and peers */
+    PkiStore ofPeers(Values line) {
+        PkiStore store = of(line);
+        keptFile(line)
+                .filter(file ->
+                        ClusterFile.load(file).certificates().peerAuthority().isEmpty())
+                .ifPresent(file -> {
+                    throw OperatorException.of(
+                            ExitCode.BAD_ARGUMENTS,
+                            file + " has one CA for clients and peers",
+                            "leave out --peer; a second CA is set by certificates.peer-authority");
+                });
+        return store.below(ClusterAuthority.PEER_FOLDER);
+    }
+
+    /** {@code store}, and that of the peers if they have a CA of their own. */
+    static List<PkiStore> withPeers(PkiStore store) {
+        PkiStore peers = store.below(ClusterAuthority.PEER_FOLDER);
+        return Files.isDirectory(peers.directory()) && peers.hasAuthority() ? List.of(store, peers) : List.of(store);
+    }
+
     private PkiStore at(Values line) {
         return PkiStore.at(
                 line.get(PkiFlags.DIRECTORY).orElseGet(this::ofCluster).toAbsolutePath(), clock);
@@ -68,7 +89,11 @@ final class Stores {
     List<Certificate> authorities(Values line) {
         boolean meant =
                 line.given(PkiFlags.DIRECTORY) || sessions.current().cluster().isPresent();
-        return meant && at(line).hasAuthority() ? PemFiles.certificates(at(line).authorityFile()) : List.of();
+        return meant && at(line).hasAuthority()
+                ? withPeers(at(line)).stream()
+                        .flatMap(store -> store.authorityChain().certificates().stream())
+                        .toList()
+                : List.of();
     }
 
     private Path ofCluster() {

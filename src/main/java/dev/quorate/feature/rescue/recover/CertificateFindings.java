@@ -4,6 +4,8 @@ import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.change.node.NodeLayout;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,36 +20,47 @@ import java.util.Optional;
  */
 record CertificateFindings(List<ExpiredCertificate> expired, List<String> rejected) {
 
-    /** @param authorities the CAs that sign the certificates of all members; empty if they are not known */
-    static CertificateFindings of(NodeLayout layout, List<Certificate> authorities, Instant now)
+    /** @param pki the cluster's store, which may not have the CAs */
+    static CertificateFindings of(NodeLayout layout, PkiStore pki, Instant now) throws InterruptedException {
+        CertificateFindings findings = new CertificateFindings(new ArrayList<>(), new ArrayList<>());
+        for (ClusterAuthority authority : ClusterAuthority.of(layout.spec())) {
+            PkiStore store = authority.store(pki);
+            findings.add(
+                    layout,
+                    authority,
+                    store.hasAuthority() ? store.authorityChain().certificates() : List.of(),
+                    now);
+        }
+        return findings;
+    }
+
+    /** @param known the certificates of {@code authority} on this machine; empty if it has none */
+    private void add(NodeLayout layout, ClusterAuthority authority, List<Certificate> known, Instant now)
             throws InterruptedException {
-        ClusterCertificates places = new ClusterCertificates(layout.spec());
         String name = layout.member().name();
-        List<ExpiredCertificate> expired = new ArrayList<>();
-        List<String> rejected = new ArrayList<>();
         Optional<CertificateChain> trusted =
-                places.trusted().isPresent() ? read(layout, places.authority()) : Optional.empty();
+                authority.isTrusted() ? read(layout, authority.nodeFile()) : Optional.empty();
         trusted.ifPresent(chain -> expired.addAll(
-                ExpiredCertificate.in(chain, name, places.authority().toString(), now)));
-        if (!authorities.isEmpty()
-                && trusted.filter(chain -> new CertificateChain(authorities)
+                ExpiredCertificate.in(chain, name, authority.nodeFile().toString(), now)));
+        if (!known.isEmpty()
+                && trusted.filter(chain -> new CertificateChain(known)
                                 .anchor(chain.certificates())
                                 .isEmpty())
                         .isPresent()) {
-            rejected.add("%s: %s does not contain the CA of the cluster".formatted(name, places.authority()));
+            rejected.add("%s: %s does not contain the %s of the cluster"
+                    .formatted(name, authority.nodeFile(), authority.word()));
         }
-        for (Path file : places.served(layout.member()).stream()
+        for (Path file : authority.served(layout.member()).stream()
                 .map(ClusterCertificates.Pair::certificate)
                 .sorted()
                 .toList()) {
             Optional<CertificateChain> own = read(layout, file);
             own.ifPresent(chain -> expired.addAll(ExpiredCertificate.in(chain, name, file.toString(), now)));
-            if (!authorities.isEmpty()
-                    && own.filter(chain -> chain.anchor(authorities).isEmpty()).isPresent()) {
-                rejected.add("%s: %s is not signed by the CA of the cluster".formatted(name, file));
+            if (!known.isEmpty()
+                    && own.filter(chain -> chain.anchor(known).isEmpty()).isPresent()) {
+                rejected.add("%s: %s is not signed by the %s of the cluster".formatted(name, file, authority.word()));
             }
         }
-        return new CertificateFindings(expired, rejected);
     }
 
     private static Optional<CertificateChain> read(NodeLayout layout, Path file) throws InterruptedException {

@@ -1,7 +1,6 @@
 package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.adapter.remote.ServiceStatus.State;
-import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.LogReason;
 import dev.quorate.change.node.Node;
@@ -12,7 +11,6 @@ import dev.quorate.feature.rescue.recover.plan.MemberData;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
-import dev.quorate.model.pki.PkiStore;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,15 +40,12 @@ record MemberFindings(
     static MemberFindings of(NodeLayout layout, State service, KnownCluster cluster, Clock clock)
             throws InterruptedException {
         Node node = layout.node();
-        PkiStore store = cluster.pki(clock);
-        List<Certificate> authorities =
-                store.hasAuthority() ? store.authorityChain().certificates() : List.of();
         Optional<DataDirectory> data = MemberData.of(node);
         return new MemberFindings(
                 data,
                 service == State.DEAD ? LogReason.fatal(node).orElse("") : "",
                 cluster.isNew() ? List.of() : differences(layout, cluster.home().isAdopted()),
-                CertificateFindings.of(layout, authorities, clock.instant()),
+                CertificateFindings.of(layout, cluster.pki(clock), clock.instant()),
                 MemberInstallation.of(node, service),
                 data.filter(DataDirectory::startable).isPresent()
                         ? Optional.empty()

@@ -39,13 +39,16 @@ final class CertificatesLines {
                         certificates.names().loopback(),
                         base.names().loopback(),
                         "");
-        lines.block("  authority:\n" + authority(certificates.authority()));
+        lines.block("  authority:\n" + authority(certificates.authority(), Authority.DEFAULT));
+        certificates
+                .peerAuthority()
+                .ifPresent(ofPeers -> lines.block("  peer-authority:\n" + authority(ofPeers, Authority.OF_PEERS)));
         return lines.block(roles(certificates));
     }
 
-    private static Lines authority(Authority authority) {
+    private static Lines authority(Authority authority, Authority usual) {
         AuthorityRequest request = authority.request();
-        AuthorityRequest base = Authority.DEFAULT.request();
+        AuthorityRequest base = usual.request();
         Lines lines = new Lines("    ")
                 .optional("import", authority.source().map(Path::toString), "~/pki", "an existing authority")
                 .word("subject", RoleTexts.subject(request.subject()), RoleTexts.subject(base.subject()), "")
@@ -53,7 +56,7 @@ final class CertificatesLines {
                 .word("validity", Lines.period(request.validity()), Lines.period(base.validity()), "")
                 .word("path-length", pathLength(request.pathLength()), pathLength(base.pathLength()), "")
                 .optional("digest", request.digest().map(SignatureDigest::word), "sha256", "by the key's strength")
-                .word("node-file", authority.nodeFile(), Authority.DEFAULT.nodeFile(), "its certificate on the hosts");
+                .word("node-file", authority.nodeFile(), usual.nodeFile(), "its certificate on the hosts");
         list(
                 lines,
                 "names",

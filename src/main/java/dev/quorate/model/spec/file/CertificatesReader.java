@@ -12,6 +12,7 @@ import dev.quorate.model.spec.CertificatesSpec.Role;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Reads {@code certificates:}. */
@@ -28,7 +29,7 @@ final class CertificatesReader {
                 section.value("mode", Words.choice(IssueMode.class), Words.choices(IssueMode.class), base.mode());
         CertificatesSpec certificates = new CertificatesSpec(
                 mode,
-                authority(section.section("authority")),
+                authority(section.section("authority"), Authority.DEFAULT),
                 section.text("shared-name", base.sharedName()),
                 new Names(
                         AlternativeNames.read(
@@ -37,13 +38,15 @@ final class CertificatesReader {
                                 section, "loopback-names", base.names().loopback())),
                 section.texts("clients", base.clients()),
                 roles(section, mode),
-                section.value("directory", Words::absolutePath, Words.ABSOLUTE_PATH, base.directory()));
+                section.value("directory", Words::absolutePath, Words.ABSOLUTE_PATH, base.directory()),
+                Optional.of(authority(section.section("peer-authority"), Authority.OF_PEERS))
+                        .filter(_ -> section.has("peer-authority")));
         section.close();
         return certificates;
     }
 
-    private static Authority authority(Section section) {
-        AuthorityRequest base = Authority.DEFAULT.request();
+    private static Authority authority(Section section, Authority usual) {
+        AuthorityRequest base = usual.request();
         AuthorityRequest request = new AuthorityRequest(
                 section.value("subject", RoleReader.SUBJECT, RoleReader.SUBJECT_REMEDY, base.subject()),
                 section.value("key", RoleReader.KEY, RoleReader.KEY_REMEDY, base.keyType()),
@@ -60,7 +63,7 @@ final class CertificatesReader {
         Authority authority = new Authority(
                 request,
                 section.value("import", Words::path, "write the path of a folder or certificate on this machine"),
-                section.value("node-file", Words::nodeFile, Words.NODE_FILE, Authority.DEFAULT.nodeFile()));
+                section.value("node-file", Words::nodeFile, Words.NODE_FILE, usual.nodeFile()));
         section.close();
         return authority;
     }

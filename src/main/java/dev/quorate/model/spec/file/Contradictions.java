@@ -2,6 +2,7 @@ package dev.quorate.model.spec.file;
 
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.model.spec.CertificatesSpec;
+import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.model.spec.ConfigurationSpec.Form;
@@ -172,11 +173,34 @@ final class Contradictions {
                         "it has: " + words(issued));
             }
         }
+        certificates.peerAuthority().ifPresent(_ -> peerAuthority(issued));
         if (!Profiles.haveSharedName(certificates.mode()) && locations.has("certificates.shared-name")) {
             fault(
                     "certificates.shared-name",
                     "mode " + Words.of(certificates.mode()) + " has no certificate that members share",
                     "leave it out, or choose another mode");
+        }
+    }
+
+    private void peerAuthority(Set<CertificateProfile> issued) {
+        String path = "certificates.peer-authority";
+        ClusterCertificates files = new ClusterCertificates(spec);
+        if (!issued.contains(CertificateProfile.PEER)) {
+            fault(
+                    path,
+                    "mode " + Words.of(spec.certificates().mode()) + " has no peer certificates for a CA of their own",
+                    "leave it out, or choose per-member, cluster-server or shared-pair");
+        } else if (!spec.tls().clients().needsCertificate()
+                || !spec.tls().peers().needsCertificate()) {
+            fault(
+                    path,
+                    "a second CA needs certificates on both the client port and the peer port",
+                    "leave it out, or change configuration.tls");
+        } else if (files.authority().equals(files.peerAuthority())) {
+            fault(
+                    path,
+                    "both CAs would be the same file on the hosts, " + files.authority(),
+                    "give them different node-file");
         }
     }
 

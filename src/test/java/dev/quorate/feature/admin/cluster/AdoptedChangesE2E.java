@@ -69,7 +69,7 @@ class AdoptedChangesE2E {
 
         String replace = "member replace node-1 --host " + cluster.address(4);
         assertThat(cluster.refused(replace + " --yes"))
-                .contains("there is no etcd that runs", "pki import")
+                .contains("server.crt is missing", "pki import", "--new-ca")
                 .doesNotContain("remove member");
         change("cluster upgrade 3.6.16 --soak 0s");
         cluster.run("pki import %1$s/ca.crt %1$s/ca.key".formatted(home.resolve("made")));

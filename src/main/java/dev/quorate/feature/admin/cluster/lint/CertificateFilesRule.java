@@ -21,7 +21,7 @@ final class CertificateFilesRule implements Check<ClusterSpec> {
         for (CertificateRequest request : certificates.plan().requests()) {
             BiConsumer<String, String> take = (file, key) -> take(
                     stored,
-                    file,
+                    certificates.folder(request) + file,
                     request.name(),
                     clash -> findings.blocker(
                             "certificates." + request.profile().word() + "." + key,
@@ -38,6 +38,7 @@ final class CertificateFilesRule implements Check<ClusterSpec> {
     private static void onHost(ClusterCertificates certificates, NodeSpec member, Findings findings) {
         Map<String, String> targets = new HashMap<>();
         targets.put(certificates.authority().toString(), "the authority's certificate");
+        targets.putIfAbsent(certificates.peerAuthority().toString(), "the peer authority's certificate");
         for (CertificateFile file : certificates.filesFor(member)) {
             take(
                     targets,

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.change.certificate.AddAuthority;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.view.PlanHash;
@@ -16,8 +17,8 @@ import java.util.List;
 
 /** {@code recover certificates}. */
 public final class CertificateRecoveryCommands implements CommandGroup {
-    private static final Flag<Boolean> NEW_CA = Flag.bool(
-            "new-ca", "creates a new CA if the key of the old one is lost; all clients then need new certificates");
+    private static final Flag<Boolean> NEW_CA =
+            Flag.bool("new-ca", "creates a new CA if the key of the old one is lost; members trust both");
 
     private final SharedServices shared;
     private final ClusterChoice choice;
@@ -37,7 +38,9 @@ public final class CertificateRecoveryCommands implements CommandGroup {
     Issues what has expired or is missing, renews an expired CA, and puts the certificates and the CA of this \
     machine on every host. Members that still do not answer are restarted together, others one at a time and \
     only if their CA has changed. No data is touched.
-    If the command is interrupted, run it again.
+    With --new-ca, members keep valid certificates of the old CA, and its clients keep working. Members on new hosts get \
+                        certificates of the new CA, which their clients must trust.
+                        If the command is interrupted, run it again.
       recover certificates
       recover certificates prod --dry-run\
     """)
@@ -57,8 +60,23 @@ public final class CertificateRecoveryCommands implements CommandGroup {
     private void recover(Invocation line) throws Exception {
         KnownCluster cluster = choice.cluster(line);
         new ClusterCertificates(cluster.spec()).requireUsed();
-        var recovery =
-                new RecoverCertificates(line.get(NEW_CA), shared.passphrases().once(line), shared.clock());
+        boolean adds = addsAuthority(line, cluster);
+        if (adds) {
+            shared.operations().run(line, cluster, new AddAuthority(RecoverCertificates.NAME));
+        }
+        if (!adds || !line.dryRun()) {
+            repair(line, cluster, adds);
+        }
+    }
+
+    private boolean addsAuthority(Invocation line, KnownCluster cluster) {
+        boolean hasKeys = AuthorityRepair.of(cluster, shared.clock()).stream().allMatch(AuthorityRepair::signs);
+        return (line.get(NEW_CA) && !hasKeys) || AddAuthority.isUnfinished(cluster.spec(), cluster.pki(shared.clock()));
+    }
+
+    private void repair(Invocation line, KnownCluster cluster, boolean added) throws Exception {
+        var recovery = new RecoverCertificates(
+                line.get(NEW_CA), added, shared.passphrases().once(line), shared.clock());
         recovery.requireSigner(cluster);
         shared.operations().run(line, cluster, recovery);
         if (!line.dryRun() && (cluster.home().isAdopted() || line.get(NEW_CA))) {

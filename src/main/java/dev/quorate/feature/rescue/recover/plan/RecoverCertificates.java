@@ -1,7 +1,5 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.adapter.x509.CertificateRequest;
-import dev.quorate.adapter.x509.FileNames;
 import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -19,26 +17,26 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.pki.AuthorityRotation;
+import dev.quorate.model.pki.FormerAuthorities;
 import dev.quorate.model.pki.PkiStore;
-import dev.quorate.model.pki.StoreRenewals;
-import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Gives all members valid certificates of the CA on this machine, whether or not the cluster serves.
  * An expired CA is renewed with its key, so that certificates that it signed for clients stay valid.
  *
- * @param newAuthority whether to create a CA if the key of the cluster's is not on this machine
+ * @param newAuthority whether the operator wants the CA of this machine even if all members work with another
+ * @param added whether it follows {@link AddAuthority}, with which the operator has agreed to it
  */
-record RecoverCertificates(boolean newAuthority, PassphraseSource passphrases, Clock clock)
+record RecoverCertificates(boolean newAuthority, boolean added, PassphraseSource passphrases, Clock clock)
         implements ClusterOperation {
+    static final String NAME = "recover certificates";
+
     @Override
     public boolean isRecovery() {
         return true;
@@ -46,7 +44,12 @@ record RecoverCertificates(boolean newAuthority, PassphraseSource passphrases, C
 
     @Override
     public String name() {
-        return "recover certificates";
+        return NAME;
+    }
+
+    @Override
+    public boolean succeedsWithout(NodeSpec member) {
+        return added;
     }
 
     @Override
@@ -56,14 +59,24 @@ record RecoverCertificates(boolean newAuthority, PassphraseSource passphrases, C
 
     /** @throws OperatorException if the cluster needs certificates, and nothing here can sign them */
     void requireSigner(KnownCluster cluster) {
-        PkiStore store = cluster.pki(clock);
-        if (!newAuthority && !signs(store) && !changes(cluster).isEmpty()) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "%s needs new certificates, and the key of its CA is not in %s"
-                            .formatted(cluster.spec().name(), store.directory()),
-                    "import the CA, or certificates that it signed, with pki import; if its key is lost, add --new-ca");
+        for (AuthorityRepair repair : AuthorityRepair.of(cluster, clock)) {
+            if (!repair.signs() && !repair.changes().isEmpty()) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "%s needs new certificates, and the key of its %s is not in %s"
+                                .formatted(
+                                        cluster.spec().name(),
+                                        repair.authority().word(),
+                                        repair.store().directory()),
+                        "import the CA, or certificates that it signed, with '%s'; if its key is lost, add --new-ca"
+                                .formatted(repair.authority().importLine()));
+            }
         }
+    }
+
+    @Override
+    public boolean isAgreed() {
+        return added;
     }
 
     /** Issues the certificates before any etcd client is created: a client would keep using the old ones. */
@@ -102,73 +115,43 @@ record RecoverCertificates(boolean newAuthority, PassphraseSource passphrases, C
                 .onlyIf(!newAuthority && context.pki().hasAuthority());
     }
 
-    private static boolean signs(PkiStore store) {
-        return store.hasAuthority() && store.signsHere();
-    }
-
-    private boolean needsAuthority(PkiStore store) {
-        return !store.hasAuthority()
-                || (newAuthority && !signs(store))
-                || !store.authorityCertificate().validity().holdsAt(clock.instant());
-    }
-
-    private List<CertificateRequest> missing(KnownCluster cluster) {
-        PkiStore store = cluster.pki(clock);
-        List<CertificateRequest> all =
-                new ClusterCertificates(cluster.spec()).plan().requests();
-        return newAuthority && !signs(store) ? all : store.missing(all);
-    }
-
     private List<String> changes(KnownCluster cluster) {
-        PkiStore store = cluster.pki(clock);
-        List<String> changes = new ArrayList<>();
-        if (needsAuthority(store)) {
-            changes.add(signs(store) ? "the CA, with the same key" : "a new CA");
-        }
-        missing(cluster).forEach(request -> changes.add(request.name()));
-        return changes;
+        return AuthorityRepair.of(cluster, clock).stream()
+                .flatMap(repair -> repair.changes().stream())
+                .toList();
     }
 
     private Set<Path> awaited(KnownCluster cluster) {
-        PkiStore store = cluster.pki(clock);
-        Set<Path> files = new HashSet<>();
-        if (needsAuthority(store)) {
-            files.add(ClientSettings.authority(cluster.spec(), store));
-        }
-        for (CertificateRequest request : missing(cluster)) {
-            files.add(store.directory().resolve(request.files().certificate()));
-            files.add(store.directory().resolve(request.files().key()));
-        }
-        return files;
+        return AuthorityRepair.of(cluster, clock).stream()
+                .flatMap(repair -> repair.awaited().stream())
+                .collect(Collectors.toSet());
     }
 
     private void issue(KnownCluster cluster) {
-        PkiStore store = cluster.pki(clock);
-        if (needsAuthority(store) && signs(store)) {
-            new StoreRenewals(store).renewAuthority(store.authority(passphrases));
-        } else if (needsAuthority(store)) {
-            store.createAuthority(
-                    cluster.spec().certificates().authority().request(),
-                    FileNames.crt(PkiStore.AUTHORITY),
-                    Optional.empty());
-        }
-        List<CertificateRequest> missing = missing(cluster);
-        if (!missing.isEmpty()) {
-            store.issue(store.authority(passphrases), missing);
-        }
+        AuthorityRepair.of(cluster, clock).forEach(repair -> repair.issue(passphrases));
     }
 
     @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption(
-                "members will have the certificates of this machine and trust only its CA; those that trusted another are restarted; no data is lost");
+                "members will have the certificates of this machine and trust only its CA file; those that trusted another are restarted; no data is lost");
     }
 
     @Override
     public void done(Invocation line, KnownCluster cluster, PlanReport report) {
         PkiStore store = cluster.pki(clock);
-        line.note("no data was lost; clients elsewhere need " + store.authorityFile()
-                + " and a valid certificate that it signed");
+        if (new FormerAuthorities(store).exist()) {
+            line.note("no data was lost, and valid client certificates of the old CA keep working");
+            line.note(
+                    "members on new hosts get certificates of the new CA; to reach them, clients need this CA file, which has both: "
+                            + store.authorityFile());
+            line.note("to stop trusting the old CA later: pki rotate-ca "
+                    + cluster.spec().name());
+        } else {
+            line.note("no data was lost; clients elsewhere need " + store.authorityFile()
+                    + " and a valid certificate that it signed");
+        }
+
         if (new AuthorityRotation(store, clock).isOpen()) {
             line.note("a rotation of the CA is unfinished: pki rotate-ca "
                     + cluster.spec().name());

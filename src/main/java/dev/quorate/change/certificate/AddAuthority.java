@@ -1,0 +1,150 @@
+package dev.quorate.change.certificate;
+
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.change.adoption.CheckAuthority;
+import dev.quorate.change.adoption.CheckCertificates;
+import dev.quorate.change.home.ClientSettings;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.pki.FormerAuthorities;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterAuthority;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Makes the members trust a new CA next to one whose key is lost. Nothing is signed yet, so this console still connects as before
+ * and can restart the members one at a time.
+ *
+ * @param name the command that runs it
+ *
+ */
+public record AddAuthority(String name) implements ClusterOperation {
+
+    /** Whether an earlier run was interrupted. */
+    public static boolean isUnfinished(ClusterSpec spec, PkiStore pki) {
+        return ClusterAuthority.of(spec).stream()
+                .anyMatch(authority -> new FormerAuthorities(authority.store(pki)).isSuccessorUnused());
+    }
+
+    /** Its purpose is to let the operator replace such a host. */
+    @Override
+    public boolean succeedsWithout(NodeSpec member) {
+        return true;
+    }
+
+    @Override
+    public boolean isRecovery() {
+        return true;
+    }
+
+    @Override
+    public boolean needs(NodeSpec member, KnownCluster cluster) {
+        return false;
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        PkiStore pki = cluster.pki();
+        List<ClusterAuthority> authorities = ClusterAuthority.of(cluster.spec());
+        CertificateInstallation installation = CertificateInstallation.ofAuthority(
+                cluster,
+                ClientSettings.authority(cluster.spec(), pki),
+                () -> authorities.stream()
+                        .filter(authority -> !authority.signsHere(pki))
+                        .map(authority -> authority.file(pki))
+                        .collect(Collectors.toSet()));
+        // an imported CA must be the members' before it replaces their file
+        Step check = new CheckAuthority(
+                        cluster.spec().name(),
+                        cluster.current(),
+                        pki,
+                        cluster.tools().clock(),
+                        cluster.current().size() / 2)
+                .ofSigners();
+        return Stage.sequence(
+                List.of(Stage.of(check).onlyIf(authorities.size() > 1)),
+                authorities.stream()
+                        .map(authority -> Stage.of(new CreateAuthority(cluster, authority, known(cluster, authority))))
+                        .toList(),
+                List.of(
+                        installation.distribute(),
+                        installation.restartAfter(new WorkingCertificates(cluster), RestartRules.allowing(true))));
+    }
+
+    private static List<Certificate> known(OperationContext cluster, ClusterAuthority authority) {
+        PkiStore store = authority.store(cluster.pki());
+        if (store.hasAuthority()) {
+            return store.authorityChain().certificates();
+        }
+        return cluster.saved()
+                .to(cluster.spec().name())
+                .filter(_ -> !authority.isOnlyForPeers())
+                .flatMap(saved -> saved.tls().caCertificate())
+                .filter(Files::exists)
+                .map(PemFiles::certificates)
+                .orElse(List.of());
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption(
+                "members will trust a new CA next to the old one, and get certificates of it only if theirs are not valid; each is restarted, which pauses the cluster for some seconds if the others have no quorum");
+    }
+
+    /**
+     * Whether all members can run with the certificates they have. If not, a restart could end connections that cannot be made
+     * again, so it is left to the repair that follows.
+     */
+    private static final class WorkingCertificates implements CheckStep {
+
+        private final OperationContext cluster;
+        private Optional<StepState> found = Optional.empty();
+
+        WorkingCertificates(OperationContext cluster) {
+            this.cluster = cluster;
+        }
+
+        @Override
+        public String title() {
+            return "check certificates";
+        }
+
+        @Override
+        public String target() {
+            return cluster.spec().name();
+        }
+
+        @Override
+        public synchronized StepState inspect() throws InterruptedException {
+            if (found.isEmpty()) {
+                List<StepState> states = new ArrayList<>();
+                for (NodeLayout member : cluster.current()) {
+                    if (member.node().status().alive()) {
+                        states.add(new CheckCertificates(member, cluster.tools().clock()).inspect());
+                    }
+                }
+                found = Optional.of(states.stream()
+                        .filter(StepState.Blocked.class::isInstance)
+                        .findFirst()
+                        .orElseGet(StepState::done));
+            }
+            return found.orElseThrow();
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.adapter.x509.AuthorityRequest;
+import dev.quorate.adapter.x509.CertificateRequest;
+import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.change.adoption.CompareCertificates;
+import dev.quorate.change.home.ClientSettings;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.certificate.DistributeCertificates;
+import dev.quorate.change.step.certificate.HostCertificates;
+import dev.quorate.change.step.certificate.ImportAuthority;
+import dev.quorate.change.step.certificate.IssueCertificates;
+import dev.quorate.change.step.certificate.RecordInstallations;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterAuthority;
+import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The steps that give the members of a cluster their certificates, for each of its CAs. */
+final class CertificateSteps {
+
+    private final OperationContext cluster;
+    private final PassphraseSource passphrases;
+    private final PkiStore pki;
+
+    CertificateSteps(OperationContext cluster, PassphraseSource passphrases) {
+        this.cluster = cluster;
+        this.passphrases = passphrases;
+        this.pki = cluster.pki();
+    }
+
+    Stage importAuthorities() {
+        List<ClusterAuthority> imported = authorities().stream()
+                .filter(authority -> authority.settings().source().isPresent())
+                .toList();
+        return Stage.oneByOne(
+                        imported,
+                        authority -> new ImportAuthority(
+                                authority.target(),
+                                authority.store(pki),
+                                authority.settings().source().orElseThrow(),
+                                passphrases))
+                .onlyIf(!cluster.keepsCertificates());
+    }
+
+    Stage issue() {
+        return Stage.oneByOne(authorities(), this::issue).onlyIf(!cluster.keepsCertificates());
+    }
+
+    private Step issue(ClusterAuthority authority) {
+        Optional<AuthorityRequest> made = Optional.of(authority.settings().request())
+                .filter(_ -> authority.settings().source().isEmpty());
+        return new IssueCertificates(
+                authority.target(),
+                authority.store(pki),
+                new IssueCertificates.Signer(made, passphrases),
+                authority.requests());
+    }
+
+    /** Installs the certificates of a member, or compares them with the cluster file if its host keeps its own. */
+    Step install(NodeLayout layout) {
+        return cluster.keepsCertificates()
+                ? new CompareCertificates(layout, cluster.tools().clock())
+                : new DistributeCertificates(files(layout), this::awaited);
+    }
+
+    Stage record() {
+        return cluster.keepsCertificates()
+                ? Stage.NONE
+                : Stage.of(new RecordInstallations(
+                        cluster.spec().name(),
+                        pki,
+                        cluster.reached().stream().map(this::files).toList()));
+    }
+
+    private HostCertificates files(NodeLayout layout) {
+        return HostCertificates.of(layout, pki, ClientSettings.authority(cluster.spec(), pki));
+    }
+
+    /** The files of certificates and keys that are still to be issued. */
+    private Set<Path> awaited() {
+        Set<Path> awaited = new LinkedHashSet<>();
+        for (ClusterAuthority authority : authorities()) {
+            PkiStore store = authority.store(pki);
+            for (CertificateRequest request : store.missing(authority.requests())) {
+                awaited.add(store.directory().resolve(request.files().certificate()));
+                awaited.add(store.directory().resolve(request.files().key()));
+            }
+        }
+        return awaited;
+    }
+
+    /** For members with their former addresses too, at which they are reached until they have moved. */
+    private List<ClusterAuthority> authorities() {
+        Map<String, Set<String>> former = ClusterStages.formerAddresses(cluster);
+        List<NodeSpec> named = cluster.spec().members().stream()
+                .map(member -> member.withMoreNames(former.getOrDefault(member.name(), Set.of())))
+                .toList();
+        return ClusterAuthority.of(cluster.spec().withMembers(named));
+    }
+}

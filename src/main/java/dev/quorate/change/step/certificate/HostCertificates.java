@@ -1,0 +1,134 @@
+package dev.quorate.change.step.certificate;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.adapter.x509.HostRules;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.change.node.NodeFile;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.model.pki.FormerAuthorities;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterAuthority;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterCertificates.Pair;
+import dev.quorate.model.spec.MemberUrls;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The certificate files that belong on the host of a member. A working certificate of a {@link FormerAuthorities former CA} is
+ * left there: clients that trust only that CA would refuse any other.
+ *
+ * @param store the cluster's store
+ * @param files what a host without certificates gets
+ * @param keepsPeer whether a certificate that only peers see is kept too, for members that do not trust the new CA yet
+ */
+public record HostCertificates(NodeLayout layout, PkiStore store, List<NodeFile> files, boolean keepsPeer) {
+
+    public HostCertificates {
+        files = List.copyOf(files);
+    }
+
+    /** @param authority the file with the CAs that the client port trusts */
+    public static HostCertificates of(NodeLayout layout, PkiStore store, Path authority) {
+        return new HostCertificates(layout, store, layout.certificates(store.directory(), authority), true);
+    }
+
+    /** Only the certificates of the CAs. */
+    public HostCertificates onlyAuthorities() {
+        List<Path> targets = ClusterAuthority.of(layout.spec()).stream()
+                .map(ClusterAuthority::nodeFile)
+                .toList();
+        return new HostCertificates(
+                layout,
+                store,
+                files.stream().filter(file -> targets.contains(file.target())).toList(),
+                keepsPeer);
+    }
+
+    public HostCertificates replacingPeer() {
+        return new HostCertificates(layout, store, files, false);
+    }
+
+    /** The files to install: all but those that the host keeps. */
+    public List<NodeFile> wanted() throws InterruptedException {
+        Set<Path> kept = new HashSet<>();
+        kept().keySet().forEach(pair -> kept.addAll(List.of(pair.certificate(), pair.key())));
+        return files.stream().filter(file -> !kept.contains(file.target())).toList();
+    }
+
+    /** The certificates that the host keeps. The host is asked only if there is a former CA. */
+    public Map<Pair, Certificate> kept() throws InterruptedException {
+        Map<Pair, Certificate> kept = new LinkedHashMap<>();
+        for (ClusterAuthority authority : ClusterAuthority.of(layout.spec())) {
+            FormerAuthorities former = new FormerAuthorities(authority.store(store));
+            for (Pair pair : former.exist() ? authority.served(layout.member()) : List.<Pair>of()) {
+                Optional<CertificateChain> chain = mayStay(pair) ? read(pair).filter(former::accept) : Optional.empty();
+                if (chain.isPresent()
+                        && layout.host().files().stat(pair.key()).isPresent()
+                        && isForThisAddress(pair, chain.get())) {
+                    kept.put(pair, chain.get().leaf());
+                }
+            }
+        }
+        return kept;
+    }
+
+    private boolean mayStay(Pair pair) {
+        return isAmongFiles(pair) && (keepsPeer || isServer(pair));
+    }
+
+    private boolean isAmongFiles(Pair pair) {
+        return files.stream().anyMatch(file -> file.target().equals(pair.certificate()));
+    }
+
+    /** Whether clients see {@code pair}. */
+    public boolean isServer(Pair pair) {
+        return layout.spec().tls().clients().needsCertificate() && pair.equals(places().server(layout.member()));
+    }
+
+    /**
+     * A server certificate may lack the advertised address if clients use another name. Then the peer certificate shows whether
+     * the member has moved.
+     */
+    private boolean isForThisAddress(Pair pair, CertificateChain chain) throws InterruptedException {
+        MemberUrls urls = new MemberUrls(layout.spec());
+        String ofPeers = urls.advertisePeers(layout.member());
+        Pair peer = places().peer(layout.member());
+        if (layout.spec().tls().peers().needsCertificate() && pair.equals(peer)) {
+            return covers(chain, ofPeers);
+        }
+        return covers(chain, urls.advertiseClients(layout.member()))
+                || read(peer).filter(other -> covers(other, ofPeers)).isPresent();
+    }
+
+    private static boolean covers(CertificateChain chain, String url) {
+        String host = new Endpoint(url).host();
+        return chain.leaf().names().stream().anyMatch(name -> HostRules.covers(name, host));
+    }
+
+    private Optional<CertificateChain> read(Pair pair) throws InterruptedException {
+        return layout.host().files().present(pair.certificate()).flatMap(file -> PemFiles.chain(file.content()));
+    }
+
+    private ClusterCertificates places() {
+        return new ClusterCertificates(layout.spec());
+    }
+
+    /** What clients need after {@code installed} were put on the host; nothing unless they may know only a former CA. */
+    List<String> adviceAfter(List<Path> installed) {
+        Pair server = places().server(layout.member());
+        if (!isServer(server) || !installed.contains(server.certificate()) || !new FormerAuthorities(store).exist()) {
+            return List.of();
+        }
+        return List.of(
+                "%s has a certificate of the new CA. To reach it, clients must use this CA file, which has the old CA too; their own certificates stay valid: %s"
+                        .formatted(layout.member().name(), store.authorityFile()));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.binary.EtcdProgram;
+import dev.quorate.change.node.Node;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepState;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Checks that a host has the etcd of the cluster file, or that its package sources offer it. The sources are asked only once. */
+public final class CheckPackage implements CheckStep {
+
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final ShellScript OFFERED = ShellScript.file("offered-package", "look up the package");
+    private static final int NOT_OFFERED = 3;
+
+    private final Node node;
+    private final String name;
+    private Optional<StepState> offer = Optional.empty();
+
+    /** @param name the package of the server */
+    public CheckPackage(Node node, String name) {
+        this.node = node;
+        this.name = name;
+    }
+
+    @Override
+    public String title() {
+        return "check package";
+    }
+
+    @Override
+    public String target() {
+        return node.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        return of(EtcdProgram.versionAt(node.host(), node.program().etcd()));
+    }
+
+    /** @param installed the version on the host; empty if it has no etcd */
+    StepState of(Optional<EtcdVersion> installed) throws InterruptedException {
+        if (installed.isEmpty()) {
+            return offer();
+        }
+        EtcdVersion wanted = node.program().version();
+        return installed.get().equals(wanted)
+                ? StepState.done()
+                : StepState.blocked(
+                        "%s is etcd %s, not %s".formatted(node.program().etcd(), installed.get(), wanted),
+                        "give that version in the cluster file, or install from a release");
+    }
+
+    private StepState offer() throws InterruptedException {
+        if (offer.isEmpty()) {
+            CommandResult result = node.host()
+                    .run(OFFERED.reads(node.program().version(), name).within(LIMIT));
+            offer = Optional.of(
+                    result.status() == NOT_OFFERED ? refusal(result.text().strip()) : StepState.done());
+        }
+        return offer.orElseThrow();
+    }
+
+    private StepState refusal(String offered) {
+        String release = "set \"source: release\" under etcd in the cluster file";
+        if (offered.isEmpty()) {
+            return StepState.blocked(
+                    "its package sources have no " + name, "check the package sources of the host, or " + release);
+        }
+        return StepState.blocked(
+                "its package sources have %s %s, not %s"
+                        .formatted(name, offered, node.program().version()),
+                (node.joined()
+                                ? "add a package source that has it"
+                                : "give the offered version in the cluster file if the cluster is new")
+                        + ", or " + release);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.remote.FileFacts;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeProgram;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * For a cluster whose etcd was already on its hosts: installs the release of the same version on a host that has none. An etcd
+ * that is there is only checked, because something else may use it.
+ */
+public final class SupplyEtcd implements Step {
+
+    private final Node node;
+    private final List<NodeProgram> programs;
+    private final EtcdBinaries binaries;
+
+    public SupplyEtcd(Node node, List<NodeProgram> programs, EtcdBinaries binaries) {
+        this.node = node;
+        this.programs = List.copyOf(programs);
+        this.binaries = binaries;
+    }
+
+    @Override
+    public String title() {
+        return "check binaries";
+    }
+
+    @Override
+    public String target() {
+        return node.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        Path etcd = node.program().etcd();
+        if (node.host().files().stat(etcd).isPresent()) {
+            return new CheckBinaries(node).inspect();
+        }
+        return StepState.needed(
+                "there is no " + etcd,
+                List.of(Change.file(
+                        etcd,
+                        "(the release of etcd %s)".formatted(node.program().version()))));
+    }
+
+    /** Installs etcd itself last, so that an interrupted run is repeated. */
+    @Override
+    public void apply() throws InterruptedException {
+        fetch();
+        Map<Path, FileFacts> present = node.host()
+                .files()
+                .stats(programs.stream().map(NodeProgram::target).toList());
+        Step install = InstallBinaries.of(
+                node,
+                programs.stream()
+                        .filter(program -> !present.containsKey(program.target()))
+                        .sorted(Comparator.comparing(program ->
+                                program.target().equals(node.program().etcd())))
+                        .toList());
+        switch (install.inspect()) {
+            case StepState.Needed _ -> install.apply();
+            case StepState.Done _ -> {}
+            case StepState.Blocked(String reason, String remedy) ->
+                throw OperatorException.of(ExitCode.ERROR, reason, remedy);
+            case StepState.UnknownUntil _ ->
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "the release of etcd %s on this machine lacks one of etcd.programs"
+                                .formatted(node.program().version()),
+                        "remove it from the cluster file, or put etcd on the host yourself");
+        }
+    }
+
+    private void fetch() throws InterruptedException {
+        var fetch = new FetchBinaries(
+                binaries, node.program().version(), node.host().facts().releaseArchitecture());
+        // the hosts of a stage share one download
+        synchronized (binaries) {
+            if (fetch.inspect() instanceof StepState.Needed) {
+                fetch.apply();
+            }
+        }
+    }
+}
