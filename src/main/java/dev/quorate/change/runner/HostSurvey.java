@@ -5,6 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.step.host.CheckOtherEtcd;
 import dev.quorate.change.step.host.ReachHost;
 import dev.quorate.kernel.plan.Obstacles;
 import dev.quorate.kernel.plan.Plan;
@@ -60,6 +61,7 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
         Set<String> unreachable = obstacles().targets();
         return new HostSurvey(of(specs(members), all), stages, outcomes)
                 .without(operation::succeedsWithout)
+                .with(runner, listener, CheckOtherEtcd::of, "look for another etcd")
                 .with(runner, listener, layout -> operation.check(layout, unreachable), "check hosts");
     }
 
@@ -132,9 +134,11 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
                 .toList();
     }
 
-    /** Whether there are hosts, but none can be worked on. */
+    /** Whether there are hosts, but none can be worked on. One whose etcd belongs to another system rules out all. */
     boolean allOut() {
-        return !members.isEmpty() && fit().isEmpty();
+        return (!members.isEmpty() && fit().isEmpty())
+                || obstacles().outcomes().stream()
+                        .anyMatch(outcome -> outcome.refused() && outcome.step() instanceof CheckOtherEtcd);
     }
 
     /** @throws OperatorException if a host that is {@code needed} cannot be worked on, or if none can */

@@ -10,6 +10,7 @@ import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.step.host.CheckOtherEtcd;
 import dev.quorate.change.step.member.IfReachable;
 import dev.quorate.change.step.member.IfReachable.Reach;
 import dev.quorate.change.step.member.MoveLeader;
@@ -48,14 +49,16 @@ public record LeaveStages(
     public List<Stage> keepingTheHost() {
         List<Stage> onHost = List.of(
                 Stage.of(stop(leaving.node())), Stage.of(new ParkDataDirectory(leaving.node(), cluster.timestamp())));
-        return Stage.sequence(leave(), ifReachable(onHost), List.of(remember()));
+        Reach reach = new Reach(leaving.host());
+        return Stage.sequence(leave(reach), ifReachable(reach, onHost), List.of(remember()));
     }
 
     /** Moves the member's data aside and removes everything else that was installed on the host, if the host answers. */
     public List<Stage> leavingTheHost() {
+        Reach reach = new Reach(leaving.host());
         return Stage.sequence(
-                leave(),
-                ifReachable(removal(false).stages(this::stop, step -> new IfDataCanMove(leaving.node(), step))),
+                leave(reach),
+                ifReachable(reach, removal(false).stages(this::stop, step -> new IfDataCanMove(leaving.node(), step))),
                 List.of(remember()));
     }
 
@@ -67,7 +70,7 @@ public record LeaveStages(
     public List<Stage> clearingTheHost(boolean purge) {
         return Stage.sequence(
                 List.of(removal(purge).checkData()),
-                leave(),
+                leave(new Reach(leaving.host())),
                 removal(purge).stages(this::stop, UnaryOperator.identity()));
     }
 
@@ -85,10 +88,11 @@ public record LeaveStages(
     }
 
     /** The one way out of a cluster. */
-    private List<Stage> leave() {
+    private List<Stage> leave(Reach reach) {
         RunningCluster staying = cluster.etcd(others);
         JoiningMember member = new JoiningMember(leaving.node());
         return List.of(
+                Stage.of(CheckOtherEtcd.of(leaving).map(check -> new IfReachable(reach, check))),
                 Stage.of(SaveSnapshot.before(
                         "removing-" + member.name(), cluster, staying, snapshots, client -> left(member, client))),
                 Stage.of(new MoveLeader(member.name(), staying)),
@@ -107,8 +111,7 @@ public record LeaveStages(
                 others.stream().map(layout -> layout.member().name()).toList()));
     }
 
-    private List<Stage> ifReachable(List<Stage> stages) {
-        Reach reach = new Reach(leaving.host());
+    private static List<Stage> ifReachable(Reach reach, List<Stage> stages) {
         return stages.stream()
                 .map(stage -> stage.map(step -> new IfReachable(reach, step)))
                 .toList();

@@ -1,0 +1,87 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ConfigurationSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Refuses a host on which another system runs an etcd with the member's data directory, ports or unit: a plan would replace that
+ * system's data or certificates, or stop it from starting. An etcd next to it that shares none of these is allowed.
+ */
+public record CheckOtherEtcd(NodeLayout layout) implements CheckStep {
+
+    private static final ShellScript FIND = ShellScript.file("other-etcd", "look for another etcd");
+
+    /** Empty for members that are processes of this machine. */
+    public static Optional<Step> of(NodeLayout layout) {
+        return layout.spec().service().onHosts() ? Optional.of(new CheckOtherEtcd(layout)) : Optional.empty();
+    }
+
+    @Override
+    public String title() {
+        return "manage etcd";
+    }
+
+    @Override
+    public String target() {
+        return layout.host().name();
+    }
+
+    @Override
+    public boolean changes() {
+        return false;
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        Node node = layout.node();
+        String report = layout.host()
+                .run(FIND.reads(node.service(), node.program().etcd()))
+                .orThrow()
+                .text();
+        // A member that is installed has replaced what only leftovers show, and may use the other's certificates as
+        // they are.
+        boolean installed = report.lines().anyMatch("unit"::equals);
+        for (OtherEtcd other : OtherEtcd.parse(report)) {
+            Optional<String> shared = other.sure() || !installed ? shared(other, node, installed) : Optional.empty();
+            if (shared.isPresent()) {
+                return StepState.blocked(
+                        "%s runs etcd there with %s (see %s)"
+                                .formatted(other.owner().word(), shared.get(), other.evidence()),
+                        other.owner().way()
+                                + "; reading and 'snapshot save' work with 'connect'; a separate etcd needs its own ports and directories");
+            }
+        }
+        return StepState.done();
+    }
+
+    private Optional<String> shared(OtherEtcd other, Node node, boolean installed) {
+        if (other.isSame()) {
+            return Optional.of("the same service");
+        }
+        ConfigurationSpec.Ports ports = layout.spec().configuration().ports();
+        List<Path> certificates =
+                installed ? List.of() : new ClusterCertificates(layout.spec()).targets(layout.member());
+        return node.stateDirectories().stream()
+                .filter(other::uses)
+                .map(path -> "the directory " + path)
+                .findFirst()
+                .or(() -> Stream.of(ports.client(), ports.peer())
+                        .filter(other::listensOn)
+                        .map(port -> "the port " + port)
+                        .findFirst())
+                .or(() -> certificates.stream()
+                        .filter(other::uses)
+                        .map(path -> "the file " + path)
+                        .findFirst());
+    }
+}

@@ -1,0 +1,90 @@
+package dev.quorate.change.step.host;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An etcd that another system runs on a host, running or not.
+ *
+ * @param evidence the file that shows it
+ * @param sure false if that file may be left from an etcd that is gone
+ * @param lines what it uses, as the host reported it
+ */
+record OtherEtcd(Owner owner, String evidence, boolean sure, List<String> lines) {
+
+    /** What runs it, and how it is repaired there. */
+    enum Owner {
+        KUBEADM(
+                "a static pod of Kubernetes",
+                "use kubeadm for its certificates and members ('kubeadm certs renew', 'kubeadm reset', 'kubeadm join'); to restore it, move its manifest away, run 'etcdutl snapshot restore' on each node, and move the manifest back"),
+        K3S(
+                "k3s",
+                "use k3s: 'k3s etcd-snapshot', and 'k3s server --cluster-reset --cluster-reset-restore-path=FILE' to restore it"),
+        RKE2(
+                "RKE2",
+                "use RKE2: 'rke2 etcd-snapshot', and 'rke2 server --cluster-reset --cluster-reset-restore-path=FILE' to restore it"),
+        OPENSHIFT("OpenShift", "use OpenShift's cluster-backup.sh and cluster-restore.sh"),
+        CONTAINER(
+                "a container",
+                "change it through its container; to restore it, stop the container and run 'etcdutl snapshot restore' into its volume");
+
+        private final String word;
+        private final String way;
+
+        Owner(String word, String way) {
+            this.word = word;
+            this.way = way;
+        }
+
+        String word() {
+            return word;
+        }
+
+        String way() {
+            return way;
+        }
+    }
+
+    private static final Pattern FOUND =
+            Pattern.compile("found (kubeadm|k3s|rke2|openshift|container) (sure|likely) (.*)");
+
+    /** Reads the output of the script {@code other-etcd}. */
+    static List<OtherEtcd> parse(String report) {
+        List<OtherEtcd> all = new ArrayList<>();
+        for (String line : report.lines().toList()) {
+            Matcher found = FOUND.matcher(line);
+            if (found.matches()) {
+                all.add(new OtherEtcd(
+                        Owner.valueOf(found.group(1).toUpperCase(Locale.ROOT)),
+                        found.group(3),
+                        found.group(2).equals("sure"),
+                        new ArrayList<>()));
+            } else if (!all.isEmpty()) {
+                all.getLast().lines().add(line);
+            }
+        }
+        return all;
+    }
+
+    /** Whether the member's own unit or program starts it. */
+    boolean isSame() {
+        return lines.contains("same");
+    }
+
+    boolean listensOn(int port) {
+        return lines.contains("port " + port);
+    }
+
+    /** Whether it uses {@code path} or something in it. A mount of a general folder, such as {@code /etc}, does not count. */
+    boolean uses(Path path) {
+        String own = path + "/";
+        return lines.stream()
+                .filter(line -> line.startsWith("path /"))
+                .map(line -> line.substring("path ".length()).replaceFirst("/*$", "/"))
+                .anyMatch(other -> other.startsWith(own) || (own.startsWith(other) && other.contains("etcd")));
+    }
+}
