@@ -5,7 +5,6 @@
 #
 # FORM is 000 (variables beside Debian's unit), 002 (YAML, names) or 004 (flags in the unit, certificates in the data directory).
 # Further forms: plain (no TLS, an extra port), auto (auto-tls for peers, no data-dir) and kubeadm (its files, under systemd).
-# The form separate is like kubeadm, but a CA of their own, in WORK/peer, signs the peer certificates.
 # HOSTS is the folder of the test hosts. WORK gets the authority, ca.crt, and a client's c.crt and c.key.
 set -euo pipefail
 readonly form=$1 BIN=$2 F=$3 W=$4
@@ -173,10 +172,9 @@ X
     $C ca.crt root@$a:$D/ca.pem; $C server.crt root@$a:$D/server.pem; $C server.k1 root@$a:$D/server-key.pem; $C $n.crt root@$a:$D/$n.pem; $C $n.k1 root@$a:$D/$n-key.pem
     $C etcd.service root@$a:/lib/systemd/system/etcd.service
   done; U=etcd; cp client.crt c.crt; cp client.key c.key;;
-plain | auto | kubeadm | separate) client=http peer=https P=/etc/kubernetes/pki/etcd
+plain | auto | kubeadm) client=http peer=https P=/etc/kubernetes/pki/etcd
   [ $form != plain ] || peer=http
   [ $form != kubeadm ] || { client=https; ca rsa:2048 "" /CN=etcd-ca; }
-  [ $form != separate ] || { client=https; ca rsa:2048 "" /CN=client-ca; leaf c rsa:2048 /CN=app "" clientAuth; mkdir peer; (cd peer; ca rsa:2048 "" /CN=peer-ca); }
   for i in 1 2 3; do n=infra$i; a=$(ip $i)
     $S root@$a "mkdir -p /var/lib/etcd $P"
     case $form in
@@ -187,12 +185,6 @@ plain | auto | kubeadm | separate) client=http peer=https P=/etc/kubernetes/pki/
       more+=" --peer-client-cert-auth --peer-trusted-ca-file $P/ca.crt --peer-cert-file $P/peer.crt --peer-key-file $P/peer.key"
       for f in server peer; do leaf $f rsa:2048 /CN=host$i "DNS:host$i,DNS:localhost,IP:127.0.0.1,IP:$a" serverAuth,clientAuth; done
       $C ca.crt {server,peer}.{crt,key} root@$a:$P/;;
-    separate) more=" --data-dir /var/lib/etcd"
-      more+=" --client-cert-auth --trusted-ca-file $P/ca.crt --cert-file $P/server.crt --key-file $P/server.key"
-      more+=" --peer-client-cert-auth --peer-trusted-ca-file $P/peer-ca.crt --peer-cert-file $P/peer.crt --peer-key-file $P/peer.key"
-      leaf server rsa:2048 /CN=$n "DNS:localhost,IP:127.0.0.1,IP:$a" serverAuth,clientAuth
-      (cd peer; leaf peer rsa:2048 /CN=$n "IP:$a" serverAuth,clientAuth; cp ca.crt peer-ca.crt)
-      $C ca.crt server.{crt,key} peer/peer{-ca.crt,.crt,.key} root@$a:$P/;;
     esac
     $S root@$a 'cat > /etc/systemd/system/etcd.service' <<X
 [Service]

@@ -7,6 +7,7 @@ import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.HostedCluster;
 import dev.quorate.testing.hosts.TestHosts;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,9 @@ class AdoptedAuthoritiesE2E {
     private void adoptWithoutThirdHost(String form) throws Exception {
         cluster = HostedCluster.onFreshHosts(home, 4);
         TestHosts hosts = cluster.hosts();
-        made = AdoptE2E.madeByHand(home, hosts, form, EtcdBinaries.V3_5_OLD);
+        made = form.equals("separate")
+                ? madeWithTwoCas()
+                : AdoptE2E.madeByHand(home, hosts, form, EtcdBinaries.V3_5_OLD);
         new BuiltProgram(home)
                 .sshConfig("Host *\n  User root\n  IdentityFile %s\n  UserKnownHostsFile %s\n"
                         .formatted(hosts.key(), hosts.knownHosts()));
@@ -79,6 +82,26 @@ class AdoptedAuthoritiesE2E {
                 .contains("OK");
         hosts.powerOff("etcd3");
         cluster.run("cluster adopt prod --copy-certificate --hosts " + cluster.address(1));
+    }
+
+    private Path madeWithTwoCas() throws Exception {
+        Path script = home.resolve("two-cas.sh");
+        try (var text = AdoptE2E.class.getResourceAsStream("/dev/quorate/change/adoption/two-cas.sh")) {
+            Files.copy(text, script);
+        }
+        Path folder = home.resolve("made");
+        Shell.run(
+                home,
+                List.of(
+                        "bash",
+                        script.toString(),
+                        EtcdBinaries.etcd(EtcdBinaries.V3_5_OLD).getParent().toString(),
+                        cluster.hosts().key().getParent().toString(),
+                        folder.toString(),
+                        cluster.address(1),
+                        cluster.address(2),
+                        cluster.address(3)));
+        return folder;
     }
 
     private void replaceWithNewAuthority(String member) throws Exception {
