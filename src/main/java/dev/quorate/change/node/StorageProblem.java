@@ -18,6 +18,10 @@ public record StorageProblem(Kind kind, String path) {
     /** The problems, by the word that the script has for them. */
     public enum Kind {
         DANGLING("dangling", "%s is a link to a directory that does not exist", "mount its disk, or correct the link"),
+        UNMOUNTED(
+                "unmounted",
+                "%s is in /etc/fstab, but is not mounted",
+                "mount it, or delete its line if the disk is gone for good"),
         CLOSED("closed", "the user of etcd may not enter %s", "allow it: chmod o+x on that directory and its parents"),
         READ_ONLY("read-only", "the file system of %s is read-only", "mount it read-write"),
         NO_INODES("inodes", "the file system of %s has no free inodes", "delete files there"),
@@ -59,7 +63,21 @@ public record StorageProblem(Kind kind, String path) {
         return of(node).stream()
                 .filter(problem -> problem.kind != Kind.CLOSED)
                 .findFirst()
-                .map(problem -> new StepState.Blocked(problem.what(), problem.remedy()));
+                .map(StorageProblem::refusal);
+    }
+
+    /** Like {@link #ofMoving}, for a member that seems to have no data: it may be on a disk that is missing. */
+    public static Optional<StepState.Blocked> ofMissingDisk(Node node) throws InterruptedException {
+        return of(node).stream().filter(StorageProblem::hidesData).findFirst().map(StorageProblem::refusal);
+    }
+
+    /** Whether the disk with the member's data is missing. */
+    public boolean hidesData() {
+        return kind == Kind.DANGLING || kind == Kind.UNMOUNTED;
+    }
+
+    private StepState.Blocked refusal() {
+        return new StepState.Blocked(what(), remedy());
     }
 
     public String what() {

@@ -59,9 +59,10 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
      */
     HostSurvey check(PlanRunner runner, ClusterOperation operation, List<NodeLayout> all, PlanListener listener) {
         Set<String> unreachable = obstacles().targets();
-        return new HostSurvey(of(specs(members), all), stages, outcomes)
-                .without(operation::succeedsWithout)
-                .with(runner, listener, CheckOtherEtcd::of, "look for another etcd")
+        HostSurvey needed =
+                new HostSurvey(of(specs(members), all), stages, outcomes).without(operation::succeedsWithout);
+        stages.forEach(stage -> new Telling(listener).stageFinished(stage, needed.outcomes(), Duration.ZERO));
+        return needed.with(runner, listener, CheckOtherEtcd::of, "look for another etcd")
                 .with(runner, listener, layout -> operation.check(layout, unreachable), "check hosts");
     }
 

@@ -6,10 +6,14 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.step.member.ParkDataDirectory;
+import dev.quorate.change.step.member.PurgeData;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +67,17 @@ class MemberStorageTest {
         assertThat(StorageProblem.of(node))
                 .containsExactly(new StorageProblem(
                         StorageProblem.Kind.DANGLING, node.dataDirectory().toString()));
+    }
+
+    @Test
+    void dataOnAMissingDiskIsNotReportedAsGone() throws Exception {
+        Node node = linkedNode();
+        Files.move(directory.resolve("disk"), directory.resolve("unmounted"));
+
+        assertThat(List.of(new PurgeData(node).inspect(), new ParkDataDirectory(node, "now").inspect()))
+                .containsOnly(StepState.blocked(
+                        node.dataDirectory() + " is a link to a directory that does not exist",
+                        "mount its disk, or correct the link"));
     }
 
     private Node linkedNode() throws IOException {

@@ -69,11 +69,12 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
      * missing disk concerns it.
      */
     private boolean judgeStorage(HostFindings verdict) throws InterruptedException {
+        boolean hasData = node.joined() && node.host().files().stat(node.data()).isPresent();
         List<StorageProblem> problems = StorageProblem.of(node).stream()
-                .filter(problem -> !node.joined() || problem.kind() == StorageProblem.Kind.DANGLING)
+                .filter(problem -> !node.joined() || (problem.hidesData() && !hasData))
                 .toList();
         problems.forEach(problem -> verdict.fault(problem.what(), problem.remedy()));
-        return problems.stream().noneMatch(problem -> problem.kind() == StorageProblem.Kind.DANGLING);
+        return problems.stream().noneMatch(StorageProblem::hidesData);
     }
 
     /**

@@ -67,8 +67,10 @@ public record PrepareLogDirectory(Node node) implements Step {
         String found =
                 node.host().run(INSPECT.reads(user, log())).orThrow().text().strip();
         if (found.equals("link") || found.equals("mount")) {
-            return refuse("wal-dir %s is a %s, and etcd replaces that directory when it creates its log"
-                    .formatted(log(), found.equals("link") ? "link" : "mount point"));
+            return refuse(
+                    "wal-dir %s is a %s, and etcd replaces that directory when it creates its log"
+                            .formatted(log(), found.equals("link") ? "link" : "mount point"),
+                    "attach the disk at a directory above wal-dir");
         }
         if (found.equals("writable") || log().startsWith(node.dataDirectory())) {
             return StepState.done();
@@ -76,7 +78,8 @@ public record PrepareLogDirectory(Node node) implements Step {
         if (found.equals("closed") && !isOnlyOfTheMember()) {
             return refuse(
                     "etcd creates its log next to wal-dir %s, but may not write to %s, which is not only the member's"
-                            .formatted(log(), parent()));
+                            .formatted(log(), parent()),
+                    "let the user of etcd write there");
         }
         String owner = node.owner().map(who -> ", for " + who).orElse("");
         return StepState.needed(
@@ -87,11 +90,9 @@ public record PrepareLogDirectory(Node node) implements Step {
                                 : "make " + parent() + " writable" + owner));
     }
 
-    private StepState refuse(String reason) {
+    private StepState refuse(String reason, String remedy) {
         return StepState.blocked(
-                reason,
-                "set wal-dir to a directory inside it, such as %s; a running cluster gets that by 'recover restore'"
-                        .formatted(log().resolve("log")));
+                reason, "%s; or, for a new cluster, set wal-dir to %s".formatted(remedy, log().resolve("log")));
     }
 
     /** Whether the parent has nothing but the member's directories and what was moved aside from them. */

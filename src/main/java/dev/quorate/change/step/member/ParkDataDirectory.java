@@ -36,7 +36,7 @@ public final class ParkDataDirectory implements Step {
     public StepState inspect() throws InterruptedException {
         List<Change> changes = plannedChanges();
         if (changes.isEmpty()) {
-            return StepState.done("no data");
+            return StorageProblem.ofMissingDisk(node).map(StepState.class::cast).orElse(StepState.done("no data"));
         }
         Optional<StepState.Blocked> refusal = StorageProblem.ofMoving(node);
         if (refusal.isPresent()) {

@@ -18,6 +18,9 @@ for directory; do
         continue
     fi
     real=$(readlink -f -- "$present")
+    findmnt --fstab -lno TARGET 2>/dev/null | while IFS= read -r target; do
+        case $real/ in "$target"/*) mountpoint -q -- "$target" || echo "unmounted $target" ;; esac
+    done
     if [ -L "$directory" ] && ! enters "$(dirname -- "$real")"; then echo "closed $(dirname -- "$real")"; fi
     if findmnt -no OPTIONS -T "$real" | tail -n 1 | tr , '\n' | grep -qx ro; then echo "read-only $directory"; fi
     [ -d "$directory" ] || continue

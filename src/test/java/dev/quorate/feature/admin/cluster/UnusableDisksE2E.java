@@ -49,11 +49,16 @@ class UnusableDisksE2E {
                     "umount /wal/etcd; mv /wal/etcd /log; ln -s /log /wal/etcd",
                     "/wal/etcd is a link");
             refused(moving, "etcd4", "rm /wal/etcd; mkdir /wal/postgres", "may not write to /wal");
+            refused(
+                    moving,
+                    "etcd4",
+                    "echo '/dev/sdb /wal ext4 nofail' >/etc/fstab",
+                    "/wal is in /etc/fstab, but is not");
             refused("member replace etcd2 prod", "etcd2", "disk /var/lib/etcd/inner 1", "is a mount point inside");
             refused("cluster down prod --member etcd2 --purge", "etcd2", "true", "is a mount point inside");
             assertThat(cluster.run("member list").output()).isEqualTo(members);
 
-            DiskLayout.run(cluster.hosts(), "etcd4", "rmdir /wal/postgres");
+            DiskLayout.run(cluster.hosts(), "etcd4", "rmdir /wal/postgres; rm /etc/fstab");
             String notes = String.join("\n", cluster.run(moving + " --yes").error());
 
             assertThat(notes).contains("its data and the user of etcd stay on the old host");
