@@ -42,6 +42,9 @@ class StartedEmptyIT {
         startEmpty("etcd2", "etcd3");
         assertThat(run("cluster up lab --yes").error())
                 .anyMatch(line -> line.contains("etcd1 has writes that the cluster lacks"));
+        Program.Result restart = run("cluster restart lab --member etcd1 --dry-run");
+        assertThat(restart.status()).isNotZero();
+        assertThat(restart.output() + restart.error()).contains("etcd1 has writes that the cluster lacks");
         assertThat(cluster.host("etcd1").services().status("etcd").alive()).isFalse();
         followAdvice("recover force-new-cluster --from etcd1");
         startEmpty("etcd1", "etcd2", "etcd3");
