@@ -8,10 +8,14 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
+import dev.quorate.testing.etcd.IndependentClient;
 import dev.quorate.testing.etcd.Shell;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -93,6 +97,45 @@ class DataDirectoriesIT {
                                     "--prefix",
                                     "--keys-only")))
                     .contains("before", "last");
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_7})
+    void findsNoDamageInALogOfSeveralFilesUntilAnOlderOneIsChanged(String version) throws Exception {
+        try (EtcdCluster etcd =
+                        EtcdCluster.of(version).with("--snapshot-count=10").start();
+                var client = new IndependentClient(etcd.patientSettings())) {
+            for (int i = 0; i < 70; i++) {
+                client.put("key", "v".repeat(1_400_000));
+            }
+            etcd.server(0).kill();
+            Path data = etcd.server(0).dataDirectory();
+            Path log = data.resolve("member/wal");
+            Path first = log.resolve("0000000000000000-0000000000000000.wal");
+            DataDirectory whole =
+                    DataDirectories.local().examine(data, log, Long.MAX_VALUE).orElseThrow();
+            assertThat(whole.damage()).isEmpty();
+            assertThat(whole.log().end().file()).isNotEqualTo(first);
+
+            try (var file = new RandomAccessFile(first.toFile(), "rw")) {
+                file.seek(30_000_000);
+                file.writeInt(1);
+            }
+            DataDirectory damaged =
+                    DataDirectories.local().examine(data, log, 0).orElseThrow();
+            assertThat(damaged.damage().orElseThrow())
+                    .contains(first.getFileName().toString());
+            assertThat(damaged.kept()).isEqualTo(whole.kept());
+
+            Files.delete(first);
+            assertThat(DataDirectories.local()
+                            .examine(data, log, 0)
+                            .orElseThrow()
+                            .damage())
+                    .as("once etcd has purged it")
+                    .isEmpty();
         }
     }
 
