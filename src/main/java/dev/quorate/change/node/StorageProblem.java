@@ -4,6 +4,8 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,13 +17,17 @@ public record StorageProblem(Kind kind, String path) {
     private static final String OUTSIDE =
             "attach that disk at the data directory itself, or outside of it with wal-dir for the log";
 
-    /** The problems, by the word that the script has for them. */
+    /** The problems, by the word that reports them. */
     public enum Kind {
         DANGLING("dangling", "%s is a link to a directory that does not exist", "mount its disk, or correct the link"),
         UNMOUNTED(
                 "unmounted",
                 "%s is in /etc/fstab, but is not mounted",
                 "mount it, or delete its line if the disk is gone for good"),
+        FOREIGN(
+                "foreign",
+                "%s is outside of the member's folder, where nothing is changed",
+                "move the data into that folder"),
         CLOSED("closed", "the user of etcd may not enter %s", "allow it: chmod o+x on that directory and its parents"),
         READ_ONLY("read-only", "the file system of %s is read-only", "mount it read-write"),
         NO_INODES("inodes", "the file system of %s has no free inodes", "delete files there"),
@@ -40,6 +46,19 @@ public record StorageProblem(Kind kind, String path) {
     }
 
     public static List<StorageProblem> of(Node node) throws InterruptedException {
+        List<StorageProblem> problems = new ArrayList<>(inspect(node));
+        Path root = node.host().root();
+        if (root.getNameCount() > 0) { // a process of this machine
+            MemberStorage.of(node, "").stream()
+                    .filter(storage -> storage.kind() != MemberStorage.Kind.PLAIN
+                            && !storage.path().startsWith(root))
+                    .forEach(storage -> problems.add(
+                            new StorageProblem(Kind.FOREIGN, storage.path().toString())));
+        }
+        return problems;
+    }
+
+    private static List<StorageProblem> inspect(Node node) throws InterruptedException {
         return node.host()
                 .run(command(node))
                 .orThrow()

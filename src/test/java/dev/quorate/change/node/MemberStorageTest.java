@@ -80,6 +80,19 @@ class MemberStorageTest {
                         "mount its disk, or correct the link"));
     }
 
+    @Test
+    void aProcessOfThisMachineHasNoDataMovedOutsideOfItsFolder() throws Exception {
+        Path disk = linkedNode().dataDirectory().toRealPath();
+        Path root = Files.createDirectory(directory.toRealPath().resolve("etcd1"));
+        Host host = new LocalHost("etcd1", root, new Supervisor(Map.of(), Sleeper.real()));
+        Node node = TestNode.on(host, Files.createSymbolicLink(root.resolve("etcd"), disk));
+
+        assertThat(new ParkDataDirectory(node, "now").inspect())
+                .isEqualTo(StepState.blocked(
+                        disk + " is outside of the member's folder, where nothing is changed",
+                        "move the data into that folder"));
+    }
+
     private Node linkedNode() throws IOException {
         Path disk = directory.toRealPath().resolve("disk");
         Files.createDirectories(disk.resolve("lost+found"));
