@@ -35,7 +35,7 @@ public final class StatusCommands implements CommandGroup {
                     doctor or snapshot schedule status last found it: status itself does not use SSH.
 
                     The exit status is 0 if there is a quorum, 1 if there is none or the endpoints belong to different \
-                        clusters, 2 if no endpoint answers.\
+                    clusters, 2 if no endpoint answers.\
                     """)
                 .runs(this::show));
     }

@@ -39,8 +39,8 @@ public final class CertificateRecoveryCommands implements CommandGroup {
     machine on every host. Members that still do not answer are restarted together, others one at a time and \
     only if their CA has changed. No data is touched.
     With --new-ca, members keep valid certificates of the old CA, and its clients keep working. Members on new hosts get \
-                        certificates of the new CA, which their clients must trust.
-                        If the command is interrupted, run it again.
+    certificates of the new CA, which their clients must trust.
+    If the command is interrupted, run it again.
       recover certificates
       recover certificates prod --dry-run\
     """)

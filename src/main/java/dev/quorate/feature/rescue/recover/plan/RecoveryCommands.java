@@ -106,7 +106,7 @@ final class RecoveryCommands implements CommandGroup {
                             For a cluster that has lost its quorum for good. Uses the surviving member that has the most data, and \
                             first shows what may be lost. Copies its data, lets etcd apply the whole write-ahead log to the copy, and \
                             starts all members as a new cluster with the result. Of damaged data, it uses what is undamaged: the \
-                                database, the log, or both. That also rescues a cluster of one member.
+                            database, the log, or both. That also rescues a cluster of one member.
 
                             Old data is never changed or deleted. If the command is interrupted, run it again. Members whose hosts \
                             are gone are left out with --without.
