@@ -20,6 +20,10 @@ public record Quorum(int voters, int healthy) {
 
     /** The number of votes a decision needs. */
     public int needed() {
+        return majorityOf(voters);
+    }
+
+    public static int majorityOf(int voters) {
         return voters / 2 + 1;
     }
 

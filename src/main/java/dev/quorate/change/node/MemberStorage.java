@@ -1,6 +1,7 @@
 package dev.quorate.change.node;
 
 import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
@@ -36,6 +37,7 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     private static final String PARKED = ".parked-";
     private static final String RESTORED = ".restored-";
     private static final String COPIED = ".copy-";
+    private static final String STARTED_EMPTY = "started-without-data";
 
     /** The data directory of {@code node}, then that of its write-ahead log if it is elsewhere. */
     public static List<MemberStorage> of(Node node, String mark) throws InterruptedException {
@@ -143,6 +145,45 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
                         path,
                         parked(),
                         node.owner().isPresent() ? ", which is root's alone" : "");
+    }
+
+    /** Creates {@link #staged}, empty. */
+    public void stage() throws InterruptedException {
+        node.host().files().delete(staged());
+        node.host().files().makeDirectory(staged(), FileAccess.PRIVATE_DIRECTORY);
+    }
+
+    /** Moves the state aside entry by entry, so that {@link #swapIn} can be continued after any interruption. */
+    public void clearForSwap() throws InterruptedException {
+        moveAside(state());
+    }
+
+    /** Moves the entries of {@code restored}, a directory in {@link #staged}, to the member's directory. */
+    public void swapIn(Path restored) throws InterruptedException {
+        List<String> entries = node.host().files().list(restored);
+        moveAside(state().stream().filter(entries::contains).toList());
+        node.host().files().makeDirectory(path, node.access(FileAccess.PRIVATE_DIRECTORY));
+        move(entries, restored, path);
+    }
+
+    /**
+     * If the host restarted after an interruption, its member was started without data and has written some again, which
+     * must not mix with the old.
+     */
+    private void moveAside(List<String> old) throws InterruptedException {
+        if (old.isEmpty()) {
+            return;
+        }
+        boolean again = node.host().files().list(parked()).stream().anyMatch(old::contains);
+        Path target = again ? parked().resolve(STARTED_EMPTY) : parked();
+        node.host().files().makeDirectory(target, FileAccess.PRIVATE_DIRECTORY);
+        move(old, path, target);
+    }
+
+    private void move(List<String> names, Path from, Path to) throws InterruptedException {
+        for (String name : names) {
+            node.host().files().rename(from.resolve(name), to.resolve(name));
+        }
     }
 
     /** What {@link #purge} deletes. Data that was moved aside earlier is not part of it. */

@@ -13,4 +13,17 @@ import dev.quorate.model.pki.PkiStore;
 public record PlanOptions(boolean park, boolean outage, PassphraseSource passphrases) {
 
     public static final PlanOptions NONE = new PlanOptions(false, false, PkiStore.NO_PASSPHRASE);
+
+    /** Options that allow nothing. */
+    public static PlanOptions of(PassphraseSource passphrases) {
+        return new PlanOptions(false, false, passphrases);
+    }
+
+    public PlanOptions withPark(boolean allowed) {
+        return new PlanOptions(allowed, outage, passphrases);
+    }
+
+    public PlanOptions withOutage(boolean allowed) {
+        return new PlanOptions(park, allowed, passphrases);
+    }
 }

@@ -43,7 +43,7 @@ public record MemberChanges(
     }
 
     public PlanOptions options(Invocation line) {
-        return new PlanOptions(line.get(PARK), false, passphrases.get().once(line));
+        return PlanOptions.of(passphrases.get().once(line)).withPark(line.get(PARK));
     }
 
     /** Lets the saved connection follow members that have new addresses. */

@@ -90,8 +90,7 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
         boolean leaves = JoinedMembers.of(cluster.home()).has(member.name());
         OperationContext joining = cluster.joining(cluster.layout(member, State.EXISTING));
         // check() has refused data that must not be moved aside
-        ClusterStages stages =
-                new ClusterStages(joining, new PlanOptions(true, options.outage(), options.passphrases()));
+        ClusterStages stages = new ClusterStages(joining, options.withPark(true));
         OperationContext staying = joining.only(cluster.current().stream()
                 .filter(other -> !other.member().equals(member))
                 .toList());

@@ -71,8 +71,7 @@ final class ResizeCommands implements CommandGroup {
     private void shrink(Invocation line) throws Exception {
         KnownCluster cluster = changes.choice().cluster(line);
         NodeSpec member = cluster.member(line.get(MemberChanges.MEMBER));
-        PlanOptions options =
-                new PlanOptions(false, false, changes.passphrases().get().once(line));
+        PlanOptions options = PlanOptions.of(changes.passphrases().get().once(line));
         changes.operations().get().run(line, cluster, new ShrinkCluster(member, options, changes.snapshots()));
         changes.updateConnection(line, changes.choice().cluster(line));
     }

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.step.member.QuorumPolicy;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
@@ -35,7 +36,7 @@ final class VoteGuard {
             return;
         }
         Quorum now = state.get().votes();
-        Quorum after = now.afterAddingVoter();
+        Quorum after = QuorumPolicy.mayJoin(state.get(), false).votes();
         if (now.survives(after)) {
             line.note(counted(now, after));
             return;
@@ -61,7 +62,7 @@ final class VoteGuard {
             return;
         }
         Quorum now = state.get().votes();
-        Quorum after = moving.get().votes() && moving.get().healthy() ? now.afterStopping() : now;
+        Quorum after = QuorumPolicy.mayStop(state.get(), moving.get().name()).votes();
         String consequence = "the others will connect to %s at %s; votes now: %s; until it answers there: %s"
                 .formatted(moving.get().name(), String.join(",", urls.list()), counted(now), counted(after));
         new Confirmation(line).of(new Risk.Loss(consequence, moving.get().name()));
@@ -110,7 +111,7 @@ final class VoteGuard {
             return client;
         }
         if (line.interactive()) {
-            confirmRemoval(line, leaving.get(), state.get().votes());
+            confirmRemoval(line, leaving.get(), state.get());
         }
         return state.get().members().stream()
                 .filter(other -> other.member().id() != id && other.votes() && other.healthy())
@@ -140,15 +141,16 @@ final class VoteGuard {
         return line.interactive() || connections.client().endpoints().size() > 1 ? looked() : Optional.empty();
     }
 
-    private static void confirmRemoval(Invocation line, MemberState leaving, Quorum now) throws InterruptedException {
-        Quorum after = without(leaving, now);
+    private static void confirmRemoval(Invocation line, MemberState leaving, ClusterState state)
+            throws InterruptedException {
+        Quorum after = QuorumPolicy.mayLeave(state, leaving.member().id()).votes();
         if (after.voters() == 0) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     leaving.name() + " is the only voting member; nothing was sent",
                     "to remove the whole cluster, run: cluster down");
         }
-        String consequence = leaving.name() + " leaves the cluster for good; " + counted(now, after);
+        String consequence = leaving.name() + " leaves the cluster for good; " + counted(state.votes(), after);
         new Confirmation(line).of(new Risk.Loss(consequence, leaving.name()));
     }
 
@@ -159,20 +161,13 @@ final class VoteGuard {
                 .findFirst();
     }
 
-    private static Quorum without(MemberState leaving, Quorum now) {
-        if (!leaving.votes()) {
-            return now;
-        }
-        return leaving.healthy() ? now.afterRemovingHealthy() : now.afterRemovingUnhealthy();
-    }
-
     private static String counted(Quorum now, Quorum after) {
         return "votes now: " + counted(now) + "; then: " + counted(after);
     }
 
     private static String counted(Quorum votes) {
         String room = votes.present() ? ", " + votes.tolerance() + " may fail" : ", NO QUORUM";
-        return votes.healthy() + " of " + votes.voters() + " healthy, " + votes.needed() + " needed" + room;
+        return QuorumPolicy.counted(votes) + room;
     }
 
     private Optional<ClusterState> looked() throws InterruptedException {

@@ -11,7 +11,6 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
-import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +21,7 @@ import java.util.Set;
  */
 record SandboxUp(ClusterUp up) implements ClusterOperation {
 
-    private static final PlanOptions ANYTHING = new PlanOptions(true, true, PkiStore.NO_PASSPHRASE);
+    private static final PlanOptions ANYTHING = PlanOptions.NONE.withPark(true).withOutage(true);
 
     /** @param ending runs when the cluster is up */
     SandboxUp(ClusterUp.Ending ending) {

@@ -43,8 +43,8 @@ class VoteGuardTest {
         guard().beforeRemoving(line, 2);
 
         assertThat(line.notes())
-                .containsExactly("etcd2 leaves the cluster for good; votes now: 2 of 3 healthy, 2 needed, 0 may fail;"
-                        + " then: 1 of 2 healthy, 2 needed, NO QUORUM");
+                .containsExactly("etcd2 leaves the cluster for good; votes now: 2 of 3 voters, 2 needed, 0 may fail;"
+                        + " then: 1 of 2 voters, 2 needed, NO QUORUM");
     }
 
     @Test
@@ -90,7 +90,7 @@ class VoteGuardTest {
 
         guard().beforeRemoving(line, 3);
 
-        assertThat(line.notes().getFirst()).endsWith("then: 2 of 2 healthy, 2 needed, 0 may fail");
+        assertThat(line.notes().getFirst()).endsWith("then: 2 of 2 voters, 2 needed, 0 may fail");
     }
 
     @Test
@@ -99,7 +99,7 @@ class VoteGuardTest {
 
         guard().beforeRemoving(line, 4);
 
-        assertThat(line.notes().getFirst()).endsWith("then: 2 of 3 healthy, 2 needed, 0 may fail");
+        assertThat(line.notes().getFirst()).endsWith("then: 2 of 3 voters, 2 needed, 0 may fail");
     }
 
     @Test
@@ -108,7 +108,7 @@ class VoteGuardTest {
 
         assertThatThrownBy(() -> guard().beforeAdding(line, "etcd5", false, ELSEWHERE))
                 .hasMessage("nothing was changed");
-        assertThat(line.notes().getFirst()).contains("then: 2 of 4 healthy, 3 needed, NO QUORUM");
+        assertThat(line.notes().getFirst()).contains("then: 2 of 4 voters, 3 needed, NO QUORUM");
     }
 
     @Test
@@ -143,8 +143,8 @@ class VoteGuardTest {
 
         assertThat(line.notes())
                 .containsExactly(
-                        "the others will connect to etcd2 at http://elsewhere:2380; votes now: 2 of 3 healthy, 2"
-                                + " needed, 0 may fail; until it answers there: 1 of 3 healthy, 2 needed, NO"
+                        "the others will connect to etcd2 at http://elsewhere:2380; votes now: 2 of 3 voters, 2"
+                                + " needed, 0 may fail; until it answers there: 1 of 3 voters, 2 needed, NO"
                                 + " QUORUM");
     }
 

@@ -180,7 +180,7 @@ final class Recovery {
         return Stage.of(new CheckLeftOut(
                         atOldHosts(context, leftOut),
                         names,
-                        new Quorum(context.all().size(), 0).needed()))
+                        Quorum.majorityOf(context.all().size())))
                 .onlyIf(!leftOut.isEmpty());
     }
 
@@ -248,7 +248,7 @@ final class Recovery {
                 .map(name -> "%1$s is left out: 'member replace %1$s %2$s' adds it again, with --host on another host"
                         .formatted(name, cluster.spec().name()))
                 .forEach(line::note);
-        if (without.size() >= new Quorum(cluster.spec().members().size(), 0).needed()) {
+        if (without.size() >= Quorum.majorityOf(cluster.spec().members().size())) {
             line.note(
                     "warning: if the hosts of %s come back, they form the old cluster again and take writes: keep them off, or disable etcd on them"
                             .formatted(String.join(", ", new TreeSet<>(without))));

@@ -22,7 +22,6 @@ final class StagedData {
     private static final String DATA = "data";
     private static final String RESTORED = "restored";
     private static final String PARKED = "parked";
-    private static final String STARTED_EMPTY = "started-without-data";
     private static final ShellScript GIVE = new ShellScript("give the data to its owner", "chown -hR -- \"$1\" \"$2\"");
 
     /** What has been done. */
@@ -101,8 +100,7 @@ final class StagedData {
     /** Creates the directories to restore into, empty. */
     void begin() throws InterruptedException {
         for (MemberStorage directory : directories()) {
-            files().delete(directory.staged());
-            files().makeDirectory(directory.staged(), FileAccess.PRIVATE_DIRECTORY);
+            directory.stage();
         }
     }
 
@@ -122,7 +120,7 @@ final class StagedData {
     List<Change> changes() throws InterruptedException {
         List<Change> changes = new ArrayList<>();
         for (MemberStorage directory : directories()) {
-            if (!state(directory).isEmpty()) {
+            if (!directory.state().isEmpty()) {
                 String move = "move the content of %s to %s".formatted(directory.path(), directory.parked());
                 changes.add(new Change.KeepingChange(move, "old data", directory.parked()));
             }
@@ -135,41 +133,12 @@ final class StagedData {
     void replace() throws InterruptedException {
         if (files().stat(receipt(PARKED)).isEmpty()) {
             for (MemberStorage directory : directories()) {
-                park(directory, state(directory));
+                directory.clearForSwap();
             }
             write(PARKED);
         }
         for (MemberStorage directory : directories()) {
-            List<String> restored = files().list(restored(directory));
-            park(directory, state(directory).stream().filter(restored::contains).toList());
-            files().makeDirectory(directory.path(), node.access(FileAccess.PRIVATE_DIRECTORY));
-            move(restored, restored(directory), directory.path());
-        }
-    }
-
-    /**
-     * Moves {@code old} aside. If the host restarted after an interruption, its member was started without data and has
-     * written some again, which must not mix with the old.
-     */
-    private void park(MemberStorage directory, List<String> old) throws InterruptedException {
-        if (old.isEmpty()) {
-            return;
-        }
-        boolean again = files().list(directory.parked()).stream().anyMatch(old::contains);
-        Path target = again ? directory.parked().resolve(STARTED_EMPTY) : directory.parked();
-        files().makeDirectory(target, FileAccess.PRIVATE_DIRECTORY);
-        move(old, directory.path(), target);
-    }
-
-    private List<String> state(MemberStorage directory) throws InterruptedException {
-        return files().list(directory.path()).stream()
-                .filter(MemberStorage::isState)
-                .toList();
-    }
-
-    private void move(List<String> names, Path from, Path to) throws InterruptedException {
-        for (String name : names) {
-            files().rename(from.resolve(name), to.resolve(name));
+            directory.swapIn(restored(directory));
         }
     }
 

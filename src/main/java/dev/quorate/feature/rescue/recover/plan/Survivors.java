@@ -120,7 +120,7 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
 
     /** Whether they can elect a leader: then the cluster is not lost, but only stopped. */
     private boolean haveQuorum() {
-        return votes() >= new Quorum(voters, 0).needed();
+        return votes() >= Quorum.majorityOf(voters);
     }
 
     private long votes() {
