@@ -42,6 +42,7 @@
     <excludedGroups>hosts,long</excludedGroups>
     <!-- Processes that run *IT and *E2E classes side by side. These tests wait more than they compute. -->
     <forks>4</forks>
+    <compiler.tier>1</compiler.tier>
     <!-- Tests and the compiler run most code only a few times. On two cores the optimising compiler costs more than it saves. -->
     <jvm.arguments>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.arguments>
   </properties>
@@ -409,7 +410,7 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic,-requires-transitive-automatic</arg>
             <arg>-Werror</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:TieredStopAtLevel=${compiler.tier}</arg>
             <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
           <parameters>true</parameters>
@@ -584,6 +585,10 @@
           <name>!fast</name>
         </property>
       </activation>
+      <properties>
+        <!-- With Error Prone the compiler runs long enough for the optimising compiler to pay. -->
+        <compiler.tier>4</compiler.tier>
+      </properties>
       <build>
         <plugins>
           <plugin>

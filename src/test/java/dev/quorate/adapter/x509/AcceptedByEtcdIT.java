@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,15 +57,24 @@ class AcceptedByEtcdIT {
     @ParameterizedTest
     @CsvSource({
         EtcdBinaries.V3_4 + ", EC_P256, PKCS8, PER_MEMBER",
+        EtcdBinaries.V3_6 + ", RSA_2048, PKCS8, PER_MEMBER",
+        EtcdBinaries.V3_7 + ", ED25519, PKCS8, COMBINED",
+    })
+    void eachKindOfKeyIsTrusted(String version, KeyType keyType, KeyEncoding encoding, IssueMode mode)
+            throws Exception {
+        membersAndClientsTrustEachOther(version, keyType, encoding, mode);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({
         EtcdBinaries.V3_4 + ", RSA_2048, PKCS1, CLUSTER_SERVER",
         EtcdBinaries.V3_4 + ", ED25519, PKCS8, COMBINED",
         EtcdBinaries.V3_5 + ", EC_P256, SEC1, CLUSTER_SERVER",
         EtcdBinaries.V3_5 + ", RSA_2048, PKCS8, PER_MEMBER",
         EtcdBinaries.V3_5 + ", EC_P521, PKCS8, ONE_FOR_ALL",
         EtcdBinaries.V3_5 + ", ED25519, PKCS8, SHARED_NAMES",
-        EtcdBinaries.V3_6 + ", RSA_2048, PKCS8, PER_MEMBER",
         EtcdBinaries.V3_7 + ", EC_P256, SEC1, CLUSTER_SERVER",
-        EtcdBinaries.V3_7 + ", ED25519, PKCS8, COMBINED",
     })
     void membersAndClientsTrustEachOther(String version, KeyType keyType, KeyEncoding encoding, IssueMode mode)
             throws Exception {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -67,6 +68,7 @@ class HelpExamplesE2E {
         EveryStatement.check(quorate, "sandbox");
     }
 
+    @Tag("long")
     @Test
     @Order(2)
     void explainingEveryExampleChangesNothing() throws Exception {

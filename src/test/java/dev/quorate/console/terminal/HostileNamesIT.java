@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,10 +42,21 @@ class HostileNamesIT {
         console.close();
     }
 
+    static Iterable<CompletionKind> firstKinds() {
+        return HostileNames.KINDS.stream().limit(3).toList();
+    }
+
     static Iterable<CompletionKind> kinds() {
         return HostileNames.KINDS;
     }
 
+    @ParameterizedTest
+    @MethodSource("firstKinds")
+    void completersPutInOneWordThatMeansTheName(CompletionKind kind) throws Exception {
+        everyCompleterPutsInOneWordThatMeansTheName(kind);
+    }
+
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("kinds")
     void everyCompleterPutsInOneWordThatMeansTheName(CompletionKind kind) throws Exception {

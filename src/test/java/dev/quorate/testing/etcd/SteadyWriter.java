@@ -11,12 +11,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link IndependentClient} that writes without pause while a cluster is changed, at most {@link #MOST} keys. What was acknowledged must be there
+ * An {@link IndependentClient} that writes while a cluster is changed, at most {@link #MOST} keys. What was acknowledged must be there
  * afterwards.
  */
 public final class SteadyWriter implements AutoCloseable {
 
     private static final int MOST = 100_000;
+    /** Often enough to meet every step of a change. Without a pause, the writes would take a whole processor. */
+    private static final Duration USUAL_INTERVAL = Duration.ofMillis(20);
+
     private static final Duration AFTER_REFUSAL = Duration.ofMillis(10);
 
     private final EtcdSettings settings;
@@ -32,7 +35,7 @@ public final class SteadyWriter implements AutoCloseable {
 
     /** Returns when the first write was acknowledged, so that a change that is quick meets it too. */
     public SteadyWriter(EtcdSettings settings, String prefix) throws InterruptedException {
-        this(settings, prefix, Duration.ZERO);
+        this(settings, prefix, USUAL_INTERVAL);
     }
 
     /** @param interval the average time between two writes: after a delay, it catches up */

@@ -26,6 +26,7 @@ import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +116,7 @@ class InterruptedReplacementIT {
         }
     }
 
+    @Tag("long")
     @Test
     void aMigrationIsFinishedWhereverItWasInterrupted() throws Exception {
         try (LocalCluster cluster = LocalCluster.of(directory, 3)) {

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +101,7 @@ class CertificateInstallationIT {
         assertThat(cluster.up().changes()).isZero();
     }
 
+    @Tag("long")
     @Test
     void anExpiredAuthorityIsReplacedThoughNoMemberAnswers() throws Exception {
         expire();

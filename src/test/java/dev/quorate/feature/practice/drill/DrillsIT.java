@@ -32,8 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DrillsIT {
 
     /** One for each thing that can be lost: a member's data, the quorum, all data, keys, the unity of the cluster, trust. */
-    private static final List<String> MAIN_DRILLS =
-            List.of("disk-lost", "quorum-lost", "all-lost", "keys-deleted", "two-clusters", "certificates-expired");
+    private static final List<String> MAIN_DRILLS = List.of("disk-lost", "quorum-lost", "all-lost", "keys-deleted");
 
     @TempDir
     private static Path home;

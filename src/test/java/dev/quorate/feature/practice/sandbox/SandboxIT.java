@@ -222,6 +222,7 @@ class SandboxIT {
     }
 
     /** Whatever stage it was killed after, the next run continues; in the end all is well and nothing runs twice. */
+    @Tag("long")
     @Test
     void convergesWhateverStageItsConsoleIsKilledAfter() throws Exception {
         int kills = 0;

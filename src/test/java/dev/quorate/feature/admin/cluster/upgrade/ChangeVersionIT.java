@@ -19,6 +19,7 @@ import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ class ChangeVersionIT {
     @TempDir
     private Path directory;
 
+    @Tag("long")
     @Test
     void goesUpAndDownWithoutLosingAnAcknowledgedWrite() throws Exception {
         try (LocalCluster cluster = LocalCluster.of(directory, 3)) {

@@ -248,7 +248,7 @@ class RecoveryIT {
 
     /** Crashes all members at once under load. Returns the keys whose writing was acknowledged. */
     private static List<String> killWhileWriting(LocalCluster cluster) throws InterruptedException {
-        try (SteadyWriter writer = new SteadyWriter(cluster.settings(), "acknowledged-")) {
+        try (SteadyWriter writer = new SteadyWriter(cluster.settings(), "acknowledged-", Duration.ZERO)) {
             Sleeper.real().sleep(Duration.ofSeconds(1));
             cluster.close();
             return writer.end();
