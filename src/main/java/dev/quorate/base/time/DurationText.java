@@ -2,11 +2,27 @@ package dev.quorate.base.time;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Formats durations for the operator. */
+/** Durations as the operator reads and types them. */
 public final class DurationText {
 
+    private static final Pattern DAYS = Pattern.compile("(\\d{1,5})d");
+
     private DurationText() {}
+
+    /** A duration in Go's format ({@code 1h30m}, {@code 1.5s}), which may begin with days ({@code 30d}); empty for other text. */
+    public static Optional<Duration> parse(String word) {
+        Matcher days = DAYS.matcher(word);
+        if (!days.lookingAt()) {
+            return GoDuration.parse(word);
+        }
+        Duration whole = Duration.ofDays(Long.parseLong(days.group(1)));
+        String rest = word.substring(days.end());
+        return rest.isEmpty() ? Optional.of(whole) : GoDuration.parse(rest).map(whole::plus);
+    }
 
     /** An age, rounded down to one unit: {@code 45s}, {@code 90m}, {@code 30h}, {@code 3d}. */
     public static String rough(Duration age) {

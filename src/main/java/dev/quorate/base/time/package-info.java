@@ -1,5 +1,5 @@
 /**
- * Waiting, and durations as text. {@code Thread.sleep} is used only here. The time of day comes from {@link java.time.Clock}.
+ * Waiting, and durations and times as text. {@code Thread.sleep} is used only here. The time of day comes from {@link java.time.Clock}.
  *
  * <p>Every wait is bounded and ends when its thread is interrupted. {@code FairStopwatch} leaves out the time in which this
  * process could not run.

@@ -1,12 +1,12 @@
 package dev.quorate.kernel.command;
 
-import dev.quorate.base.time.GoDuration;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.base.time.PointInTime;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The value types that commands share. */
 public final class ValueTypes {
@@ -46,6 +46,7 @@ public final class ValueTypes {
     public static final ValueType<Integer> COUNT = ValueType.of("int", ValueTypes::parseCount);
 
     public static final ValueType<Duration> DURATION = ValueType.of("duration", ValueTypes::parseDuration);
+    public static final ValueType<PointInTime> TIME = ValueType.of("time", ValueTypes::parseTime);
     /** A lease ID in hexadecimal. One of more than 16 digits is read as decimal, the form used in JSON. */
     public static final ValueType<Long> LEASE =
             ValueType.of("leaseID", ValueTypes::parseLease).completing(CompletionKind.LEASE);
@@ -55,8 +56,6 @@ public final class ValueTypes {
     /** Like {@link #BOOL}, but also accepts {@code on} and {@code off}. */
     public static final ValueType<Boolean> ON_OR_OFF =
             new ValueType<>("on|off", List.of("on", "off"), CompletionKind.CHOICE, ValueTypes::parseSwitch);
-
-    private static final Pattern DAYS = Pattern.compile("(\\d{1,5})d");
 
     private ValueTypes() {}
 
@@ -89,16 +88,16 @@ public final class ValueTypes {
      * A duration in Go's format ({@code 1h30m}, {@code 1.5s}, {@code 300ms}), which may begin with days ({@code 30d}).
      */
     static Duration parseDuration(String word) throws BadValueException {
-        Matcher days = DAYS.matcher(word);
-        boolean found = days.lookingAt();
-        String rest = found ? word.substring(days.end()) : word;
-        Duration whole = found ? Duration.ofDays(Long.parseLong(days.group(1))) : Duration.ZERO;
-        if (found && rest.isEmpty()) {
-            return whole;
-        }
-        return GoDuration.parse(rest)
-                .map(whole::plus)
+        return DurationText.parse(word)
                 .orElseThrow(() -> new BadValueException("not a duration such as 5s, 300ms or 1h30m"));
+    }
+
+    private static PointInTime parseTime(String word) throws BadValueException {
+        try {
+            return PointInTime.parse(word);
+        } catch (DateTimeException e) {
+            throw new BadValueException(String.valueOf(e.getMessage()));
+        }
     }
 
     private static long parseLong(String word) throws BadValueException {
