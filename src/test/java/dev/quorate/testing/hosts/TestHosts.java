@@ -30,8 +30,8 @@ public final class TestHosts {
     private final Map<String, String> addresses = new TreeMap<>();
     private final Path folder;
 
-    private TestHosts(int count) {
-        testhosts("fresh", Integer.toString(count))
+    private TestHosts(String action, int count) {
+        testhosts(action, Integer.toString(count))
                 .lines()
                 .filter(line -> line.matches("etcd\\d [\\d.]+ running"))
                 .map(line -> line.split(" "))
@@ -42,8 +42,15 @@ public final class TestHosts {
     /** Exactly {@code count} hosts with new disks, running and connected. Skips the test where this user cannot boot them. */
     public static TestHosts fresh(int count) {
         requireTag();
-        skipUnlessAble();
-        return new TestHosts(count);
+        skipUnless("able");
+        return new TestHosts("fresh", count);
+    }
+
+    /** See {@link KubernetesNodes}. */
+    static TestHosts kubernetes(int apiServers) {
+        requireTag();
+        skipUnless("able", "kubernetes");
+        return new TestHosts("kubernetes", apiServers);
     }
 
     /** Without the tag, a suite would be run by plain {@code scripts/test}, which must not need root. */
@@ -57,9 +64,9 @@ public final class TestHosts {
         }
     }
 
-    private static void skipUnlessAble() {
+    private static void skipUnless(String... able) {
         try {
-            testhosts("able");
+            testhosts(able);
         } catch (IllegalStateException e) {
             Assumptions.abort(e.getMessage());
         }
