@@ -72,8 +72,12 @@ public final class TextFile {
      * one, and characters without a width are removed. The numbers of lines do not change.
      */
     public static String withoutInvisible(String text) {
-        var plain = new StringBuilder(text.length());
-        for (int index = 0; index < text.length(); index++) {
+        int ascii = 0;
+        while (ascii < text.length() && text.charAt(ascii) < 0x80) {
+            ascii++;
+        }
+        StringBuilder plain = new StringBuilder(text.length()).append(text.substring(0, ascii));
+        for (int index = ascii; index < text.length(); index++) {
             char character = text.charAt(index);
             int type = Character.getType(character);
             if (type != Character.FORMAT) {

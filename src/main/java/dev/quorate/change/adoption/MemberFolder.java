@@ -40,6 +40,7 @@ record MemberFolder(
     private static final int DEEPEST = 6;
     private static final int MOST = 5_000;
     private static final long LONGEST = 1 << 20;
+    private static final long MOST_BYTES = 16 << 20;
     private static final String CERTIFICATE = "-----BEGIN CERTIFICATE-----";
 
     /** @param source a file or a folder */
@@ -146,12 +147,7 @@ record MemberFolder(
         Map<Path, String> texts = new TreeMap<>();
         try (Stream<Path> files = Files.walk(source, DEEPEST)) {
             List<Path> all = files.filter(Files::isRegularFile).limit(MOST + 1L).toList();
-            if (all.size() > MOST) {
-                throw OperatorException.of(
-                        ExitCode.INVALID_INPUT,
-                        source + " has more than " + MOST + " files",
-                        "name the folder of the members' files alone");
-            }
+            requireSmall(source, all);
             for (Path file : all) {
                 text(file).ifPresent(text -> texts.put(file, text));
             }
@@ -161,6 +157,23 @@ record MemberFolder(
             throw unreadable(source, new IOException(e.getMessage(), e));
         }
         return texts;
+    }
+
+    private static void requireSmall(Path source, List<Path> files) {
+        String hint = "name the folder of the members' files alone";
+        if (files.size() > MOST) {
+            throw OperatorException.of(ExitCode.INVALID_INPUT, source + " has more than " + MOST + " files", hint);
+        }
+        long bytes = files.stream()
+                .mapToLong(file -> file.toFile().length())
+                .filter(size -> size <= LONGEST)
+                .sum();
+        if (bytes > MOST_BYTES) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    source + " has more than " + (MOST_BYTES >> 20) + " MiB in files that could configure a member",
+                    hint);
+        }
     }
 
     private static OperatorException unreadable(Path source, IOException cause) {

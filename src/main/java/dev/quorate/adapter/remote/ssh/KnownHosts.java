@@ -116,17 +116,19 @@ final class KnownHosts {
         List<KnownHostEntry> found = new ArrayList<>();
         for (Path file : files) {
             if (Files.exists(file)) {
-                found.addAll(entries(SshConfigFiles.lines(file), file));
+                found.addAll(entries(SshConfigFiles.lines(file), file, place));
             }
         }
-        found.addAll(entries(printed, KnownHostsCommand.SOURCE));
-        return found.stream().filter(entry -> entry.isFor(place)).toList();
+        found.addAll(entries(printed, KnownHostsCommand.SOURCE, place));
+        return found;
     }
 
-    private static List<KnownHostEntry> entries(List<String> lines, Path source) {
+    private static List<KnownHostEntry> entries(List<String> lines, Path source, String place) {
         List<KnownHostEntry> entries = new ArrayList<>();
         for (int index = 0; index < lines.size(); index++) {
-            KnownHostEntry.of(lines.get(index), source, index + 1).ifPresent(entries::add);
+            KnownHostEntry.of(lines.get(index), source, index + 1)
+                    .filter(entry -> entry.isFor(place))
+                    .ifPresent(entries::add);
         }
         return entries;
     }

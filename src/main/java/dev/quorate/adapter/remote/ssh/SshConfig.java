@@ -86,11 +86,16 @@ final class SshConfig {
     }
 
     /** @param base the folder in which {@code Include} looks */
-    private record Walk(Visitor visitor, Path base, Deque<Path> reading) {}
+    private record Walk(Visitor visitor, Path base, Deque<Path> reading, IncludeLimit included) {
+
+        Walk(Visitor visitor, Path base) {
+            this(visitor, base, new ArrayDeque<>(), new IncludeLimit());
+        }
+    }
 
     private void walk(Visitor visitor) {
-        read(file(), Block.APPLIES, new Walk(visitor, home.resolve(".ssh"), new ArrayDeque<>()));
-        read(SYSTEM, Block.APPLIES, new Walk(visitor, SYSTEM.resolveSibling(""), new ArrayDeque<>()));
+        read(file(), Block.APPLIES, new Walk(visitor, home.resolve(".ssh")));
+        read(SYSTEM, Block.APPLIES, new Walk(visitor, SYSTEM.resolveSibling("")));
     }
 
     private void read(Path file, Block outer, Walk walk) {
@@ -133,7 +138,10 @@ final class SshConfig {
             List<Path> files = word.startsWith("~/")
                     ? SshConfigFiles.matching(home, "." + word.substring(1))
                     : SshConfigFiles.matching(walk.base(), word);
-            files.forEach(file -> read(file, block, walk));
+            for (Path file : files) {
+                walk.included().count(file, setting);
+                read(file, block, walk);
+            }
         }
     }
 

@@ -26,6 +26,9 @@ final class SshConfigFiles {
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'|\\\\( )");
     private static final Pattern GLOB = Pattern.compile("[*?\\[]");
 
+    /** Enough for the host keys of about 40,000 hosts. */
+    private static final int MEBIBYTES_OF_KEYS = 32;
+
     private SshConfigFiles() {}
 
     /** @param name the keyword as it is written */
@@ -105,7 +108,9 @@ final class SshConfigFiles {
     /** Of a file of keys, which may be large. */
     static List<String> lines(Path file) {
         try {
-            return TextFile.decode(Files.readAllBytes(file)).lines().toList();
+            return TextFile.decode(SmallFile.read(file, MEBIBYTES_OF_KEYS))
+                    .lines()
+                    .toList();
         } catch (IOException e) {
             throw cannotRead(file, e);
         }

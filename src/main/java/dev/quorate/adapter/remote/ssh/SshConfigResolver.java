@@ -56,11 +56,12 @@ final class SshConfigResolver {
         if (!SshTokens.arePlain(typed, host.user())) { // Match exec would hand them to a shell
             return config.lookUp(typed, given, "ssh is not asked about a host or user with special characters");
         }
+        Map<String, List<List<String>>> written = config.everyLine(); // first, because ssh has no limit on includes
         HelperProgram.Ended answer = ask(ssh.get(), typed, given);
         if (answer.status() != 0 || !answer.output().contains("\nhostname ")) {
             return config.lookUp(typed, given, "'ssh -G %s' fails: %s".formatted(typed, answer.reason()));
         }
-        return parse(answer.output(), typed, given);
+        return parse(answer.output(), typed, given, written);
     }
 
     /** ssh takes the home directory from the user database, so it must be shown the files if {@code HOME} is another. */
@@ -97,7 +98,8 @@ final class SshConfigResolver {
         return UserHome.of(Map.of());
     }
 
-    private SshOptions parse(String printed, String typed, Map<String, String> given) {
+    private SshOptions parse(
+            String printed, String typed, Map<String, String> given, Map<String, List<List<String>>> written) {
         Map<String, List<String>> words = new LinkedHashMap<>();
         for (String line : printed.lines().toList()) {
             String[] parts = line.split(" ", 2);
@@ -109,7 +111,6 @@ final class SshConfigResolver {
         words.computeIfPresent("hostname", (_, names) -> List.of(literal(names.getFirst())));
         SshOptions options = new SshOptions(words, List.of());
         SshTokens ofSsh = tokens(typed, options).withHome(accountHome());
-        Map<String, List<List<String>>> written = config.everyLine();
         for (String keyword :
                 List.of("userknownhostsfile", "globalknownhostsfile", "identityagent", "revokedhostkeys")) {
             options.value(keyword)

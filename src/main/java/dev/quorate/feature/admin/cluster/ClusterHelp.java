@@ -107,7 +107,7 @@ final class ClusterHelp {
 
         Parts that are not recognised are reported and skipped; a file in none of these formats is refused. \
         Files can be UTF-8 or UTF-16. Limits: 16 MiB and 500,000 lines; a table has 50,000 lines, \
-        an inventory 100,000 hosts, a member's file \
+        an inventory 50,000 hosts, a member's file \
         1 MiB, a folder 5,000 files.
 
         Examples:

@@ -56,17 +56,14 @@ final class ClusterImport {
             return hosts(HcloudServers.parse(servers(line.get(ClusterExchangeCommands.SELECTOR))), line, newCluster);
         }
         String source = line.get(ClusterExchangeCommands.SOURCE)
-                .orElseThrow(() -> OperatorException.of(
-                        ExitCode.BAD_ARGUMENTS,
-                        "no source given",
-                        "name a file or folder, - for standard input, or --hcloud"));
+                .orElseThrow(() -> noSource(line.get(ClusterExchangeCommands.NEW_NAME)));
         if (!source.equals(STANDARD_INPUT) && Files.isDirectory(Path.of(source))) {
             return files(new MemberFiles(Path.of(source)), line, newCluster);
         }
         boolean piped = source.equals(STANDARD_INPUT);
         String text = text(origin(line), piped ? standardInput(line) : bytes(Path.of(source)));
         Optional<ImportFormats.Kind> kind = line.get(ClusterExchangeCommands.KIND);
-        if (kind.isEmpty() && MemberFiles.isOne(text)) {
+        if (kind.isEmpty() && MemberFiles.isOne(FileText.beginning(text))) {
             MemberFiles files = piped
                     ? new MemberFiles(Path.of("standard input"), Optional.of(text))
                     : new MemberFiles(Path.of(source));
@@ -76,6 +73,15 @@ final class ClusterImport {
                 ImportFormats.read(source, text, kind, line.get(ClusterExchangeCommands.ANSIBLE_GROUP)),
                 line,
                 newCluster);
+    }
+
+    private static OperatorException noSource(String name) {
+        return OperatorException.of(
+                ExitCode.BAD_ARGUMENTS,
+                "no source given",
+                Files.exists(Path.of(name))
+                        ? "name the new cluster first: cluster import NAME " + name
+                        : "name a file or folder, - for standard input, or --hcloud");
     }
 
     private static Result hosts(Imported imported, Invocation line, NewCluster newCluster) {
@@ -135,7 +141,7 @@ final class ClusterImport {
                             + " has a NUL byte; name an inventory, a table or files of members, and save a spreadsheet as CSV");
         });
         String text = FileText.of(bytes);
-        if (text.lines().count() > MOST_LINES) {
+        if (text.lines().skip(MOST_LINES).findAny().isPresent()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     String.format(

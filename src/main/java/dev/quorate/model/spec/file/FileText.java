@@ -7,6 +7,8 @@ public final class FileText {
 
     private static final char REPLACEMENT = '\uFFFD';
 
+    private static final int BEGINNING = 1 << 20;
+
     private FileText() {}
 
     /**
@@ -14,13 +16,22 @@ public final class FileText {
      * character is replaced by exactly one, so positions do not change.
      */
     public static String of(byte[] bytes) {
-        String text = TextFile.decode(bytes);
-        StringBuilder clean = new StringBuilder(text.length());
-        for (int index = 0; index < text.length(); index++) {
-            char character = text.charAt(index);
-            clean.append(allowed(character) ? character : REPLACEMENT);
+        char[] text = TextFile.decode(bytes).toCharArray();
+        for (int index = 0; index < text.length; index++) {
+            if (!allowed(text[index])) {
+                text[index] = REPLACEMENT;
+            }
         }
-        return clean.toString();
+        return new String(text);
+    }
+
+    /** The lines in the first MiB of {@code text}. A format is recognized by them, so that the time does not grow with the file. */
+    public static String beginning(String text) {
+        if (text.length() <= BEGINNING) {
+            return text;
+        }
+        int end = text.lastIndexOf('\n', BEGINNING);
+        return text.substring(0, end < 0 ? BEGINNING : end + 1);
     }
 
     private static boolean allowed(char character) {

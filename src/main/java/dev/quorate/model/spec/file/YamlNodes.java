@@ -2,6 +2,7 @@ package dev.quorate.model.spec.file;
 
 import dev.quorate.kernel.finding.Position;
 import java.io.StringReader;
+import java.util.Locale;
 import java.util.Optional;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
@@ -21,6 +22,17 @@ final class YamlNodes {
     /** The only document in {@code text}; empty if there is none. Invalid YAML is reported as a fault. */
     static Optional<Node> compose(String text, Reading reading) {
         LoaderOptions options = new LoaderOptions();
+        int longest = options.getCodePointLimit();
+        if (text.codePointCount(0, text.length()) > longest) {
+            long line = text.substring(0, text.offsetByCodePoints(0, longest + 1))
+                    .lines()
+                    .count();
+            reading.fault(
+                    new Position(Math.toIntExact(line), 1),
+                    String.format(Locale.ROOT, "YAML has at most %,d characters", longest),
+                    "give only the part that describes this cluster");
+            return Optional.empty();
+        }
         StreamReader reader = new StreamReader(new StringReader(text));
         try {
             Composer composer = new Composer(new ParserImpl(reader, options), new Resolver(), options);

@@ -25,7 +25,7 @@ final class AnsibleGroups {
 
     static final String ALL = "all";
 
-    private static final int MOST_HOSTS = 100_000;
+    private static final int MOST_HOSTS = 50_000;
     private static final int DEEPEST = 100;
 
     /** {@code host:22} or {@code [fd00::1]:22}. The colons of a range and of a bare IPv6 address begin no port. */

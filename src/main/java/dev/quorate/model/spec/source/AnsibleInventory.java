@@ -5,6 +5,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.SshSpec;
+import dev.quorate.model.spec.file.FileText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -96,7 +97,9 @@ public final class AnsibleInventory {
             }
             return AnsibleList.parse(values.getFirst());
         }
-        return AnsibleIni.looksLike(text) ? AnsibleIni.parse(text) : AnsibleYaml.parse(source, text);
+        return AnsibleIni.looksLike(FileText.beginning(text))
+                ? AnsibleIni.parse(text)
+                : AnsibleYaml.parse(source, text);
     }
 
     private static OperatorException notJson(String source, String cause) {

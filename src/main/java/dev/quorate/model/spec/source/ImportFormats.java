@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.TextFile;
+import dev.quorate.model.spec.file.FileText;
 import dev.quorate.model.spec.file.MemberAddress;
 import java.util.List;
 import java.util.Locale;
@@ -45,7 +46,8 @@ public final class ImportFormats {
      * @throws OperatorException if the format is not recognized or the text cannot be read
      */
     public static Imported read(String source, String saved, Optional<Kind> kind, Optional<String> group) {
-        String text = FENCE.matcher(TextFile.withoutInvisible(saved)).replaceAll("");
+        String visible = TextFile.withoutInvisible(saved);
+        String text = visible.contains("```") ? FENCE.matcher(visible).replaceAll("") : visible;
         return switch (kind.orElseGet(() -> guess(source, text))) {
             case HCLOUD -> HcloudServers.parse(text);
             case ANSIBLE -> AnsibleInventory.parse(source, text, group);
@@ -83,10 +85,11 @@ public final class ImportFormats {
         return prose ? new Imported(List.of(), table.mistakes()) : table;
     }
 
-    private static Kind guess(String source, String text) {
-        if (JsonText.looksLike(text)) {
-            return json(source, text);
+    private static Kind guess(String source, String whole) {
+        if (JsonText.looksLike(whole)) {
+            return json(source, whole);
         }
+        String text = FileText.beginning(whole);
         if (HcloudServers.isForPeople(text) || HcloudServers.isYaml(text)) {
             return Kind.HCLOUD;
         }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Reads JSON of other tools. */
 final class JsonText {
@@ -25,11 +26,13 @@ final class JsonText {
                     StreamReadConstraints.builder().maxTokenCount(MOST_TOKENS).build())
             .build());
 
+    private static final Pattern ARRAY = Pattern.compile("\\[\\s*+[{\\]\"\\[]");
+
     private JsonText() {}
 
     static boolean looksLike(String text) {
         String start = text.stripLeading();
-        return start.startsWith("{") || start.startsWith("[") && start.matches("(?s)\\[\\s*[{\\]\"\\[].*");
+        return start.startsWith("{") || ARRAY.matcher(start).lookingAt();
     }
 
     /**

@@ -1,7 +1,9 @@
 package dev.quorate.adapter.remote.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +37,17 @@ class KnownHostsTest {
                 .allSatisfy(place -> assertThat(known.judge(place, KEY)).isEqualTo(new KnownHosts.Match.Known()));
         assertThat(List.of("etcd", "bad.example.com", "etcd2", "[etcd2]:22"))
                 .allSatisfy(place -> assertThat(known.judge(place, KEY)).isEqualTo(new KnownHosts.Match.Unknown()));
+    }
+
+    @Test
+    void refusesAFileThatIsLargerThanTheLimit() throws Exception {
+        Path file = folder.resolve("huge");
+        try (var content = new RandomAccessFile(file.toFile(), "rw")) {
+            content.setLength((32 << 20) + 1);
+        }
+
+        assertThatThrownBy(() -> new KnownHosts(List.of(file)).judge("etcd1", KEY))
+                .hasMessageContainingAll(file.toString(), "32 MiB");
     }
 
     @Test

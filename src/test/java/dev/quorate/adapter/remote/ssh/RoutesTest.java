@@ -134,6 +134,19 @@ class RoutesTest {
         assertThat(way("a")).containsExactly("me@a");
     }
 
+    @Test
+    void refusesFilesThatEachIncludeTheNextSeveralTimes() throws Exception {
+        config("Include 0");
+        for (int level = 0; level < 14; level++) {
+            Files.writeString(
+                    home.resolve(".ssh/" + level),
+                    "Include %d\n".formatted(level + 1).repeat(2));
+        }
+
+        assertThatThrownBy(() -> way("a"))
+                .hasMessageContaining("includes more than 5,000 files or 16 MiB, at 'Include");
+    }
+
     private void config(String... lines) throws Exception {
         Files.createDirectories(home.resolve(".ssh"));
         Files.write(home.resolve(".ssh/config"), List.of(lines));

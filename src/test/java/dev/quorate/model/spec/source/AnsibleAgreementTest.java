@@ -105,7 +105,7 @@ class AnsibleAgreementTest {
 
         assertThatThrownBy(() -> read(nested)).hasMessageStartingWith("the inventory nests groups more than 100 deep");
         assertThatThrownBy(() -> read("[etcd]\n" + "a[1:1000]\n".repeat(101)))
-                .hasMessage("the inventory lists more than 100,000 hosts, the maximum, at group etcd");
+                .hasMessage("the inventory lists more than 50,000 hosts, the maximum, at group etcd");
         assertThat(read("[etcd]\na[1:999][1:999][1:999][2:1]\n").mistakes())
                 .singleElement()
                 .asString()
