@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.format.snapshot.SnapshotContents;
 import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.format.snapshot.SnapshotKeys;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;

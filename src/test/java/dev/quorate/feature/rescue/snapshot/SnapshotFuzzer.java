@@ -5,6 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.snapshot.CraftedDatabase;
 import dev.quorate.format.snapshot.SnapshotContents;
 import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.format.snapshot.SnapshotKeys;
 import dev.quorate.format.snapshot.TinyDatabase;
 import dev.quorate.kernel.output.Visible;
 import dev.quorate.testing.fuzz.FuzzRound;

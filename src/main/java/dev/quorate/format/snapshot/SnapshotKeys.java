@@ -1,4 +1,4 @@
-package dev.quorate.feature.rescue.snapshot;
+package dev.quorate.format.snapshot;
 
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
@@ -8,9 +8,6 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
-import dev.quorate.format.snapshot.Contents;
-import dev.quorate.format.snapshot.SnapshotFaults;
-import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.store.StoredKey;
 import dev.quorate.format.store.StoredKeys;
 import dev.quorate.kernel.output.MappedRows;
@@ -19,7 +16,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 
 /** The keys of a snapshot, as they were when it was saved. Each value is read from the file only when it is needed. */
-final class SnapshotKeys implements AutoCloseable {
+public final class SnapshotKeys implements AutoCloseable {
 
     private final Path file;
     private final BoltDatabase database;
@@ -32,7 +29,7 @@ final class SnapshotKeys implements AutoCloseable {
     }
 
     /** Reads the names of all keys in {@code range}. */
-    static SnapshotKeys open(SnapshotFile snapshot, KeyRange range) {
+    public static SnapshotKeys open(SnapshotFile snapshot, KeyRange range) {
         return SnapshotFaults.reading(snapshot.path(), () -> {
             BoltDatabase database = snapshot.open();
             try {
@@ -53,19 +50,19 @@ final class SnapshotKeys implements AutoCloseable {
     }
 
     /** The names, in byte order. */
-    Collection<StoredKey> names() {
+    public Collection<StoredKey> names() {
         return found.keys();
     }
 
     /** @throws OperatorException if the snapshot has no key in the range */
-    void requireAny() {
+    public void requireAny() {
         if (names().isEmpty()) {
             throw OperatorException.of(
                     ExitCode.MISSING, file + " has no such key", "snapshot ls " + file + " shows those it has");
         }
     }
 
-    long revision() {
+    public long revision() {
         return found.revision();
     }
 
@@ -73,12 +70,13 @@ final class SnapshotKeys implements AutoCloseable {
      * The keys and values, as etcd returns a range at the snapshot's revision. They must be read before this object is
      * closed.
      */
-    RangePages pages() {
+    public RangePages pages() {
         ResponseHeader header = new ResponseHeader(0, 0, found.revision(), 0);
         return new RangePages(header, names().size(), false, new MappedRows<>(names(), this::read));
     }
 
-    private KeyValue read(StoredKey key) {
+    /** Reads the value of one of {@link #names}. */
+    public KeyValue read(StoredKey key) {
         return SnapshotFaults.reading(file, () -> found.read(key));
     }
 
