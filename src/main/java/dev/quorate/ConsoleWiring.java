@@ -177,7 +177,8 @@ final class ConsoleWiring {
     }
 
     InteractiveConsole interactive() {
-        HealthProbe probe = new HealthProbe(shared.sessions(), shared.connections(), shared.sizes());
+        HealthProbe probe =
+                new HealthProbe(shared.sessions(), shared.connections(), shared.sizes(), shared.diagnosis()::of);
         ConsoleServices services = new ConsoleServices(
                 shared.sessions(),
                 probe::look,

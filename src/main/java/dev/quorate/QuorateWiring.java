@@ -56,6 +56,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
     /** The features, in the order in which help lists their commands. */
     private static List<Feature> features(
             SharedServices shared, SnapshotFeature snapshots, StatusFeature status, Jobs jobs) {
+        RecoverFeature recover = new RecoverFeature(shared, snapshots::last);
         return List.of(
                 new ContextFeature(shared),
                 new KvFeature(shared),
@@ -68,7 +69,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 clusters(shared, snapshots, status),
                 status,
                 new UpgradeFeature(shared, snapshots::save),
-                new DoctorFeature(shared, snapshots::last),
+                new DoctorFeature(shared, snapshots::last, recover::diagnose),
                 new TopFeature(
                         shared,
                         () -> jobs.running().stream().map(JobStatus::summary).toList()),
@@ -76,7 +77,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new CheckFeature(shared),
                 new MirrorFeature(shared),
                 snapshots,
-                new RecoverFeature(shared, snapshots::last),
+                recover,
                 new RecoveryPlansFeature(shared, snapshots::save),
                 new SpaceFeature(shared, snapshots::save),
                 new PkiFeature(shared),

@@ -15,6 +15,8 @@ import dev.quorate.change.hosts.ClusterHosts;
 import dev.quorate.change.hosts.LocalClusterHosts;
 import dev.quorate.change.hosts.LostHosts;
 import dev.quorate.change.hosts.SshClusterHosts;
+import dev.quorate.change.journal.EndpointDiagnosis;
+import dev.quorate.change.journal.RecordWarnings;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.runner.ApiOperationRunner;
@@ -167,6 +169,11 @@ public final class SharedServices implements AutoCloseable {
     /** The database sizes that the console has recorded. */
     public SizeLog sizes() {
         return sizes.get();
+    }
+
+    /** Judges the cluster in use without SSH. */
+    public EndpointDiagnosis diagnosis() {
+        return new EndpointDiagnosis(new RecordWarnings(home(), sessions(), sizes(), clock()));
     }
 
     /** Writes the audit log. */

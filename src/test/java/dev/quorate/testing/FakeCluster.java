@@ -6,11 +6,13 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.HashKv;
+import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.adapter.etcd.Maintenance;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.Membership;
 import dev.quorate.adapter.etcd.PeerUrls;
+import dev.quorate.adapter.etcd.RangeResponse;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
@@ -18,6 +20,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Sleeper;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -105,7 +108,8 @@ public final class FakeCluster extends UnforeseenCalls {
 
     /** The member at {@code endpoint}, which answers, keeps its data as {@code storage} says. */
     public FakeCluster storing(String endpoint, EndpointStatus.Storage storage) {
-        answers.computeIfPresent(new Endpoint(endpoint), (_, status) -> with(status, status.leader(), storage));
+        answers.computeIfPresent(
+                new Endpoint(endpoint), (_, status) -> FakeStatuses.with(status, status.leader(), storage));
         return this;
     }
 
@@ -224,7 +228,7 @@ public final class FakeCluster extends UnforeseenCalls {
             @Override
             public MemberList list(boolean linearizable) {
                 EndpointStatus who = answer(endpoints.getFirst());
-                if (linearizable && !quorum) {
+                if (linearizable && !quorum && who.version().compareTo("3.5") > 0) {
                     freeze();
                 }
                 if (!before.isEmpty() && delay-- > 0) {
@@ -275,6 +279,20 @@ public final class FakeCluster extends UnforeseenCalls {
         };
     }
 
+    /** Only a read of one key, which needs a quorum. */
+    @Override
+    public Keys keys() {
+        return (Keys) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Keys.class}, (_, call, _) -> {
+            if (!call.getName().equals("range")) {
+                throw unforeseen();
+            }
+            if (!quorum) {
+                freeze();
+            }
+            return new RangeResponse(answer(endpoints.getFirst()).header(), List.of(), false, 0);
+        });
+    }
+
     @Override
     public Maintenance maintenance() {
         return new UnforeseenMaintenance() {
@@ -300,7 +318,7 @@ public final class FakeCluster extends UnforeseenCalls {
                     throw OperatorException.of(ExitCode.ERROR, "etcdserver: not leader");
                 }
                 changes.add("move-leader " + Long.toHexString(target));
-                answers.replaceAll((endpoint, status) -> led(status, target));
+                answers.replaceAll((endpoint, status) -> FakeStatuses.led(status, target));
                 return asked.header();
             }
 
@@ -324,25 +342,6 @@ public final class FakeCluster extends UnforeseenCalls {
 
     private static OperatorException refused(Refusal reason) {
         return new OperatorException(new Failure("etcdserver: refused", null, ExitCode.ERROR, reason));
-    }
-
-    private static EndpointStatus led(EndpointStatus status, long leader) {
-        return with(status, leader, status.storage());
-    }
-
-    private static EndpointStatus with(EndpointStatus status, long leader, EndpointStatus.Storage storage) {
-        return new EndpointStatus(
-                status.header(),
-                status.version(),
-                status.dbSize(),
-                status.dbSizeInUse(),
-                leader,
-                status.raftIndex(),
-                status.raftTerm(),
-                status.raftAppliedIndex(),
-                status.learner(),
-                status.errors(),
-                storage);
     }
 
     private EndpointStatus answer(Endpoint endpoint) {

@@ -6,10 +6,12 @@ import dev.quorate.kernel.output.Colour;
 import dev.quorate.kernel.output.Visible;
 import dev.quorate.session.Protection.State;
 import dev.quorate.session.Session;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterHealth;
 import dev.quorate.session.health.SeenHealth;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
@@ -25,6 +27,16 @@ final class PromptPainter {
 
     private static final int FEW_DAYS = 14;
     private static final List<Colour> CONTEXT_COLOURS = List.of(Colour.CYAN, Colour.BLUE, Colour.MAGENTA, Colour.GREEN);
+
+    /** The conditions that the votes and the alarms do not show. */
+    private static final Map<ClusterCondition, String> WORDS = Map.of(
+            ClusterCondition.SPLIT, "SPLIT",
+            ClusterCondition.OLDER_DATA, "DATA-LOST",
+            ClusterCondition.CORRUPT, "CORRUPT",
+            ClusterCondition.SERVES_ON_FULL_DISK, "DISK-FULL",
+            ClusterCondition.SLOW_DISK, "SLOW-DISK",
+            ClusterCondition.MIXED_VERSIONS, "MIXED-VERSIONS",
+            ClusterCondition.PARTLY_HIDDEN, "PARTLY-SEEN");
 
     private final TerminalStyle look;
 
@@ -134,6 +146,10 @@ final class PromptPainter {
         if (!health.quorum()) {
             styled(prompt, look.in(Colour.RED), " NO-QUORUM");
         }
+        String word = WORDS.get(health.diagnosis().condition());
+        if (word != null && !health.alarms().contains(word)) {
+            styled(prompt, colour(health), " " + word);
+        }
         for (String alarm : health.alarms()) {
             styled(prompt, look.in(Colour.RED), " " + Visible.line(alarm));
         }
@@ -155,10 +171,11 @@ final class PromptPainter {
     }
 
     private AttributedStyle colour(ClusterHealth health) {
-        if (!health.quorum()) {
-            return look.in(Colour.RED);
-        }
-        return health.healthy() == health.total() ? look.in(Colour.GREEN) : look.in(Colour.YELLOW);
+        return switch (health.diagnosis().severity()) {
+            case NOTE -> look.in(Colour.GREEN);
+            case WARNING -> look.in(Colour.YELLOW);
+            case BLOCKER -> look.in(Colour.RED);
+        };
     }
 
     private void styled(AttributedStringBuilder prompt, AttributedStyle style, String text) {

@@ -15,7 +15,13 @@ import java.util.Optional;
  * @param alarms types of the active alarms, each once, sorted
  */
 public record ClusterHealth(
-        Optional<String> cluster, int healthy, int total, boolean quorum, Optional<String> leader, List<String> alarms)
+        Optional<String> cluster,
+        int healthy,
+        int total,
+        boolean quorum,
+        Optional<String> leader,
+        List<String> alarms,
+        Diagnosis diagnosis)
         implements SeenHealth {
     public ClusterHealth {
         alarms = List.copyOf(alarms);
@@ -24,7 +30,8 @@ public record ClusterHealth(
     /** A summary of {@code result}. If no endpoint answered, it has no members. */
     public static ClusterHealth of(Optional<String> cluster, ProbeResult result) {
         return switch (result) {
-            case ProbeResult.Nothing nothing -> new ClusterHealth(cluster, 0, 0, false, Optional.empty(), List.of());
+            case ProbeResult.Nothing nothing ->
+                new ClusterHealth(cluster, 0, 0, false, Optional.empty(), List.of(), Diagnosis.of(result, ""));
             case ClusterState state ->
                 new ClusterHealth(
                         cluster,
@@ -36,15 +43,16 @@ public record ClusterHealth(
                                 .map(Alarm::type)
                                 .distinct()
                                 .map(Enum::name)
-                                .toList());
+                                .toList(),
+                        Diagnosis.of(result, ""));
         };
     }
 
     /** Like {@link #of}, but without a leader that does not answer: the others name a dead one until they have elected the next. */
-    static ClusterHealth withAnsweringLeader(Optional<String> cluster, ClusterState state) {
+    static ClusterHealth withAnsweringLeader(Optional<String> cluster, ClusterState state, Diagnosis diagnosis) {
         ClusterHealth all = of(cluster, state);
         Optional<String> leader =
                 state.leader().filter(member -> member.status().isPresent()).map(MemberState::name);
-        return new ClusterHealth(cluster, all.healthy, all.total, all.quorum, leader, all.alarms);
+        return new ClusterHealth(cluster, all.healthy, all.total, all.quorum, leader, all.alarms, diagnosis);
     }
 }

@@ -8,9 +8,12 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.Observations;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.FairStopwatch;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.session.EndpointQuery;
@@ -21,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -155,22 +159,13 @@ public final class ClusterProbe {
                 .map(status -> status.header().clusterId())
                 .findFirst()
                 .orElse(list.header().clusterId());
-        ClusterState seen = new ClusterState(clusterId, members, Optional.empty(), strangers(clusterId, replies));
+        List<Endpoint> strangers =
+                new Strangers(client, list, atLeast(usual, left(time.listening()))).among(replies, clusterId);
+        ClusterState seen = new ClusterState(clusterId, members, Optional.empty(), strangers);
         if (seen.votes().present()) {
             return seen;
         }
         return new ClusterState(clusterId, members, decides(members, usual), seen.strangers());
-    }
-
-    /** Only the session's endpoints count: an address that a member advertises, such as localhost, can mean another host here. */
-    private List<Endpoint> strangers(long clusterId, List<Reply<EndpointStatus>> replies) {
-        return replies.stream()
-                .filter(reply -> client.endpoints().contains(reply.endpoint()))
-                .filter(reply -> reply.value()
-                        .filter(status -> status.header().clusterId() != clusterId)
-                        .isPresent())
-                .map(Reply::endpoint)
-                .toList();
     }
 
     /** The session's endpoints that answer, else the first. A proxy passes a request for the status on to a member. */
@@ -256,30 +251,38 @@ public final class ClusterProbe {
                 member, Optional.of(reply.endpoint()), Optional.empty(), Optional.of(failure), reply.took());
     }
 
-    /**
-     * Whether the cluster has a quorum although too few healthy voters are seen from here: a member list that needs a
-     * quorum proves it. Before etcd 3.5 a member answers that call alone, so it proves nothing.
-     */
+    /** Whether the cluster has a quorum although too few healthy voters are seen from here: a read that needs one proves it. */
     private Optional<Boolean> decides(List<MemberState> members, Duration usual) throws InterruptedException {
-        List<Endpoint> able = members.stream()
+        Map<Endpoint, EndpointStatus> able = new LinkedHashMap<>();
+        members.stream()
                 .filter(MemberState::healthy)
-                .filter(state -> state.status().filter(ClusterProbe::asksQuorum).isPresent())
-                .flatMap(state -> state.endpoint().stream())
-                .toList();
+                .forEach(state ->
+                        able.put(state.endpoint().orElseThrow(), state.status().orElseThrow()));
         if (able.isEmpty()) {
             return Optional.empty();
         }
-        List<Reply<MemberList>> replies = EndpointQuery.untilFirst(
-                able,
+        List<Reply<ResponseHeader>> replies = EndpointQuery.untilFirst(
+                List.copyOf(able.keySet()),
                 atLeast(usual, left(time.silent())),
-                endpoint -> client.at(endpoint).membership().list(true));
+                endpoint -> readWithQuorum(client.at(endpoint), Objects.requireNonNull(able.get(endpoint))));
         return Optional.of(replies.getLast().value().isPresent());
     }
 
-    private static boolean asksQuorum(EndpointStatus status) {
-        return EtcdVersion.parse(status.version())
+    /** Before etcd 3.5 only a key can be read in this way. The permission to read it is checked after the quorum has answered. */
+    private static ResponseHeader readWithQuorum(EtcdClient member, EndpointStatus status) {
+        if (EtcdVersion.parse(status.version())
                 .filter(version -> version.atLeast(FIRST_THAT_ASKS))
-                .isPresent();
+                .isPresent()) {
+            return member.membership().list(true).header();
+        }
+        try {
+            return member.keys().range(RangeRequest.HEALTH).header();
+        } catch (OperatorException e) {
+            if (e.failure().refusal() == Refusal.NOT_PERMITTED || e.failure().refusal() == Refusal.NOT_LOGGED_IN) {
+                return status.header();
+            }
+            throw e;
+        }
     }
 
     private Duration atLeast(Duration usual, Duration left) {

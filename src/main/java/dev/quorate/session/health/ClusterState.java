@@ -3,13 +3,17 @@ package dev.quorate.session.health;
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.failure.Failure;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,7 +25,7 @@ import java.util.stream.Stream;
  * @param clusterId unsigned
  * @param members sorted by name; members that have never started come last
  * @param decides whether a read that needs a quorum succeeded; empty if none was tried
- * @param strangers the session's endpoints that answer for a cluster with another ID
+ * @param strangers the session's endpoints that answer for another cluster
  */
 public record ClusterState(
         long clusterId, List<MemberState> members, Optional<Boolean> decides, List<Endpoint> strangers)
@@ -137,6 +141,23 @@ public record ClusterState(
         } catch (NumberFormatException e) {
             return Stream.empty();
         }
+    }
+
+    /** Whether there is such an alarm, even one of a former member: etcd refuses writes until it is disarmed. */
+    public boolean raised(Alarm.Type type) {
+        return alarms().stream().anyMatch(alarm -> alarm.type() == type);
+    }
+
+    /** The names of the members that answer, by the version they run. */
+    public NavigableMap<EtcdVersion, List<String>> versions() {
+        NavigableMap<EtcdVersion, List<String>> versions = new TreeMap<>();
+        for (MemberState member : members) {
+            member.status()
+                    .flatMap(status -> EtcdVersion.parse(status.version()))
+                    .ifPresent(version -> versions.computeIfAbsent(version, _ -> new ArrayList<>())
+                            .add(member.name()));
+        }
+        return versions;
     }
 
     /** Alarms of one member. */

@@ -1,12 +1,16 @@
 package dev.quorate.session.health;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Checks the cluster of the standing session for the prompt, in the background and without asking the operator
@@ -21,9 +25,20 @@ public final class HealthProbe {
     private final Sessions sessions;
     private final Connections connections;
     private final SizeLog sizes;
+    private final BiFunction<ProbeResult, Map<Endpoint, Long>, Diagnosis> diagnosis;
+    private List<?> asked = List.of();
+    private Map<Endpoint, Long> quotas = Map.of();
 
-    /** @param sizes records the result of each check */
-    public HealthProbe(Sessions sessions, Connections connections, SizeLog sizes) {
+    /**
+     * @param sizes records the result of each check
+     * @param diagnosis judges a check, given the quotas of the members
+     */
+    public HealthProbe(
+            Sessions sessions,
+            Connections connections,
+            SizeLog sizes,
+            BiFunction<ProbeResult, Map<Endpoint, Long>, Diagnosis> diagnosis) {
+        this.diagnosis = diagnosis;
         this.sessions = sessions;
         this.connections = connections;
         this.sizes = sizes;
@@ -41,7 +56,7 @@ public final class HealthProbe {
             sizes.add(state);
         }
         Optional<Failure> refusal = look.refusal();
-        return refusal.isPresent() ? refused(refusal.get()) : Optional.of(summary(name, look));
+        return refusal.isPresent() ? refused(refusal.get()) : Optional.of(summary(name, look, client.get()));
     }
 
     private Optional<SeenHealth> refused(Failure failure) {
@@ -51,10 +66,23 @@ public final class HealthProbe {
         return failure.refusal().isAboutLogin() ? Optional.of(new SeenHealth.LogIn()) : Optional.empty();
     }
 
-    private static SeenHealth summary(Optional<String> name, ProbeResult look) {
+    private SeenHealth summary(Optional<String> name, ProbeResult look, EtcdClient client) throws InterruptedException {
         return switch (look) {
-            case ProbeResult.Nothing nothing -> new SeenHealth.Silent();
-            case ClusterState state -> ClusterHealth.withAnsweringLeader(name, state);
+            case ProbeResult.Nothing _ -> new SeenHealth.Silent();
+            case ClusterState state ->
+                ClusterHealth.withAnsweringLeader(name, state, diagnosis.apply(state, quotas(client, state)));
         };
+    }
+
+    /** A quota changes only with a restart, so members are asked again only if others answer than before. */
+    private Map<Endpoint, Long> quotas(EtcdClient client, ClusterState state) throws InterruptedException {
+        List<?> answering = state.members().stream()
+                .map(member -> List.of(member.member().id(), member.status().isPresent()))
+                .toList();
+        if (!answering.equals(asked)) {
+            quotas = MemberQuotas.of(client, state, TIME.silent());
+            asked = answering;
+        }
+        return quotas;
     }
 }

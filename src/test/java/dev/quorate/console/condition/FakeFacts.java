@@ -1,6 +1,8 @@
 package dev.quorate.console.condition;
 
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterHealth;
+import dev.quorate.session.health.Diagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +17,14 @@ public final class FakeFacts implements ClusterFacts {
 
     @Override
     public ClusterHealth health() {
-        return new ClusterHealth(Optional.empty(), healthy, 3, healthy > 1, Optional.of("etcd1"), alarms);
+        return new ClusterHealth(
+                Optional.empty(),
+                healthy,
+                3,
+                healthy > 1,
+                Optional.of("etcd1"),
+                alarms,
+                Diagnosis.of(ClusterCondition.HEALTHY, ""));
     }
 
     @Override

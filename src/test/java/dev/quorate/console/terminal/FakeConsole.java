@@ -55,7 +55,9 @@ import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.audit.AuditLog;
 import dev.quorate.session.audit.Auditor;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterHealth;
+import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.SeenHealth;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -187,7 +189,13 @@ final class FakeConsole {
         String alarm = System.getenv("FAKE_ALARM");
         String leader = System.getenv().containsKey("FAKE_HOSTILE") ? HostileNames.NAMES.getFirst() : "etcd1";
         return Optional.of(new ClusterHealth(
-                Optional.empty(), 2, 3, true, Optional.of(leader), alarm == null ? List.of() : List.of(alarm)));
+                Optional.empty(),
+                2,
+                3,
+                true,
+                Optional.of(leader),
+                alarm == null ? List.of() : List.of(alarm),
+                Diagnosis.of(ClusterCondition.DEGRADED, "")));
     }
 
     /** A command for each kind of names, all of which somebody chose who means no good. */

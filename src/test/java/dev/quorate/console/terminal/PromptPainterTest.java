@@ -7,7 +7,9 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.kernel.output.Palette;
 import dev.quorate.session.Protection.State;
 import dev.quorate.session.Session;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterHealth;
+import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.SeenHealth;
 import java.time.Duration;
 import java.util.List;
@@ -158,14 +160,30 @@ class PromptPainterTest {
                 .toString();
     }
 
+    @ParameterizedTest
+    @CsvSource({"SPLIT, SPLIT", "OLDER_DATA, DATA-LOST", "CORRUPT, CORRUPT", "MIXED_VERSIONS, MIXED-VERSIONS"})
+    void namesAConditionThatTheVotesDoNotShow(ClusterCondition condition, String word) {
+        var health = new ClusterHealth(
+                Optional.empty(), 3, 3, true, Optional.of("etcd1"), List.of(), Diagnosis.of(condition, ""));
+
+        assertThat(prompt("prod", health)).isEqualTo("prod ●3/3 L=etcd1 " + word + " › ");
+    }
+
     private String prompt(String cluster, SeenHealth health) {
         return painter.paint(facts(session(cluster), Optional.ofNullable(health), OPEN), 100)
                 .toString();
     }
 
     private static ClusterHealth health(int healthy, int total, boolean quorum, String leader, String... alarms) {
+        ClusterCondition condition = quorum ? ClusterCondition.HEALTHY : ClusterCondition.NO_QUORUM;
         return new ClusterHealth(
-                Optional.empty(), healthy, total, quorum, Optional.ofNullable(leader), List.of(alarms));
+                Optional.empty(),
+                healthy,
+                total,
+                quorum,
+                Optional.ofNullable(leader),
+                List.of(alarms),
+                Diagnosis.of(condition, ""));
     }
 
     private static Session session(String cluster) {

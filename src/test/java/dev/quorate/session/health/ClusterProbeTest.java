@@ -43,11 +43,13 @@ class ClusterProbeTest {
         FakeCluster cluster =
                 three("http://a:2379").answering("http://a:2379", 1, 2, 90).answering("http://c:2379", 3, 2, 90);
 
-        assertThat(ClusterHealth.withAnsweringLeader(Optional.empty(), look(cluster))
+        Diagnosis any = Diagnosis.of(ClusterCondition.DEGRADED, "");
+
+        assertThat(ClusterHealth.withAnsweringLeader(Optional.empty(), look(cluster), any)
                         .leader())
                 .isEmpty();
         assertThat(ClusterHealth.withAnsweringLeader(
-                                Optional.empty(), look(cluster.answering("http://b:2379", 2, 2, 90)))
+                                Optional.empty(), look(cluster.answering("http://b:2379", 2, 2, 90)), any)
                         .leader())
                 .contains("b");
     }
@@ -216,11 +218,11 @@ class ClusterProbeTest {
     /** They list the members without asking the others. */
     @ParameterizedTest
     @ValueSource(strings = {"3.2.32", "3.3.27", "3.4.23"})
-    void takesTheWordOfNoMemberThatIsOlderThanThatQuestion(String version) throws Exception {
-        ClusterState state = look(three("http://a:2379").running(version).answering("http://a:2379", 1, 1, 100));
+    void provesTheQuorumOfOlderMembersByReadingAKey(String version) throws Exception {
+        FakeCluster cluster = three("http://a:2379").running(version).answering("http://a:2379", 1, 1, 100);
 
-        assertThat(state.decides()).isEmpty();
-        assertThat(state.quorum()).isFalse();
+        assertThat(look(cluster).quorum()).isTrue();
+        assertThat(look(cluster.withoutQuorum()).quorum()).isFalse();
     }
 
     @Test

@@ -36,7 +36,8 @@ class HealthProbeIT {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
                 Connections connections = new Connections(sessions(etcd), new GrpcClients())) {
             SizeLog sizes = new SizeLog(new QuorateHome(home), Clock.systemUTC());
-            HealthProbe probe = new HealthProbe(sessions(etcd), connections, sizes);
+            HealthProbe probe =
+                    new HealthProbe(sessions(etcd), connections, sizes, (result, _) -> Diagnosis.of(result, ""));
             // The first look also loads what it is made of, which may take more time than it gives members.
             assertThat(PATIENCE.until(() -> probe.look()
                             .filter(seen -> seen instanceof ClusterHealth health && health.healthy() == 3)

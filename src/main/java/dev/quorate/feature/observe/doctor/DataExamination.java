@@ -26,7 +26,7 @@ record DataExamination(Sessions sessions, SizeLog sizes, Function<String, Option
 
     private static final int LEASES_CHECKED = 50;
 
-    DataReadings read(EtcdClient client, ClusterState state) throws InterruptedException {
+    DataReadings read(EtcdClient client, ClusterState state, MemberHashes hashes) throws InterruptedException {
         Duration deadline = sessions.current().etcd().timeouts().command();
 
         List<Endpoint> leader = state.leader().filter(MemberState::healthy).flatMap(MemberState::endpoint).stream()
@@ -37,7 +37,7 @@ record DataExamination(Sessions sessions, SizeLog sizes, Function<String, Option
                         .findFirst()
                         .flatMap(Reply::value);
         return new DataReadings(
-                MemberHashes.of(client, state.members(), deadline),
+                hashes,
                 leases,
                 sizes.of(state.clusterId()),
                 sessions.current().cluster().flatMap(snapshots).map(LastSnapshot::saved));

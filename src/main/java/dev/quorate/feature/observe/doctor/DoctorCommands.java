@@ -7,7 +7,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
-import dev.quorate.kernel.finding.FindingsView;
+import dev.quorate.session.health.DiagnosedCluster;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.time.Duration;
 import java.util.List;
@@ -20,9 +20,11 @@ public final class DoctorCommands implements CommandGroup {
     private static final Flag<Duration> PERIOD =
             Flag.value("period", ValueTypes.DURATION, Duration.ofSeconds(3), "how long to watch the members' metrics");
 
+    private final FirstDiagnosis diagnosis;
     private final Examination examination;
 
-    DoctorCommands(Examination examination) {
+    DoctorCommands(FirstDiagnosis diagnosis, Examination examination) {
+        this.diagnosis = diagnosis;
         this.examination = examination;
     }
 
@@ -49,9 +51,11 @@ public final class DoctorCommands implements CommandGroup {
     }
 
     private void examine(Invocation line) throws InterruptedException {
-        ExaminedCluster cluster = examination.of(line.get(PERIOD), !line.get(NO_HOSTS));
-        FindingsView view = new FindingsView(DoctorChecks.all().findings(cluster), "nothing wrong was found");
+        DiagnosedCluster diagnosed = diagnosis.of(!line.get(NO_HOSTS));
+        ExaminedCluster cluster = examination.of(diagnosed, line.get(PERIOD), !line.get(NO_HOSTS));
+        DoctorView view =
+                DoctorView.of(diagnosed.diagnosis(), DoctorChecks.all().findings(cluster));
         line.print(view);
-        view.requireNoBlocker();
+        view.findings().requireNoBlocker();
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.session.Sessions;
+import dev.quorate.session.health.DiagnosedCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,8 +16,10 @@ import java.util.function.Function;
  * The command that finds problems of a running cluster.
  *
  * @param snapshots finds the newest snapshot of a cluster
+ * @param recover makes the diagnosis that includes the hosts
  */
-public record DoctorFeature(SharedServices shared, Function<String, Optional<LastSnapshot>> snapshots)
+public record DoctorFeature(
+        SharedServices shared, Function<String, Optional<LastSnapshot>> snapshots, DiagnosedCluster.Source recover)
         implements Feature {
 
     @Override
@@ -29,7 +32,9 @@ public record DoctorFeature(SharedServices shared, Function<String, Optional<Las
                 shared::operations,
                 shared.clock());
         var data = new DataExamination(sessions, shared.sizes(), snapshots);
-        return List.of(new DoctorCommands(new Examination(
-                shared.home(), sessions, shared.connections(), data, hosts, shared.clock(), Sleeper.real())));
+        return List.of(new DoctorCommands(
+                new FirstDiagnosis(shared, recover),
+                new Examination(
+                        shared.home(), sessions, shared.connections(), data, hosts, shared.clock(), Sleeper.real())));
     }
 }

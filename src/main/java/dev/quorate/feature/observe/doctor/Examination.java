@@ -16,8 +16,8 @@ import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Reply;
 import dev.quorate.session.Sessions;
-import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.DiagnosedCluster;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
@@ -41,14 +41,11 @@ record Examination(
         Clock clock,
         Sleeper sleeper) {
 
-    /**
-     * @param period minimum time between the two readings of the metrics, from which rates are computed
-     * @throws OperatorException if no member reports the state of the cluster
-     */
-    ExaminedCluster of(Duration period, boolean withHosts) throws InterruptedException {
+    /** @param period minimum time between the two readings of the metrics, from which rates are computed */
+    ExaminedCluster of(DiagnosedCluster diagnosed, Duration period, boolean withHosts) throws InterruptedException {
         Timeouts timeouts = sessions.current().etcd().timeouts();
         EtcdClient client = connections.client();
-        ClusterState state = state(client, timeouts);
+        ClusterState state = diagnosed.state().orElseThrow();
         List<Endpoint> answering = state.members().stream()
                 .filter(member -> member.status().isPresent())
                 .flatMap(member -> member.endpoint().stream())
@@ -61,7 +58,7 @@ record Examination(
         Map<Endpoint, Optional<X509Certificate>> certificates = answers.of(client::serverCertificate);
         Map<Endpoint, Optional<String>> unready = answers.of(endpoint -> client.unready(endpoint, timeouts.dial()));
         Optional<Boolean> authentication = state.quorum() ? authentication(client) : Optional.empty();
-        DataReadings ofData = data.read(client, state);
+        DataReadings ofData = data.read(client, state, diagnosed.hashes());
         HostReadings ofHosts = withHosts ? hosts.read() : HostReadings.NONE;
         sleeper.sleep(period.minus(since(start)));
         Map<Endpoint, Metrics> after = answers.of(endpoint -> Metrics.parse(client.metrics(endpoint)));
@@ -82,18 +79,6 @@ record Examination(
                 ofData,
                 ofHosts,
                 interruptedRecovery());
-    }
-
-    private ClusterState state(EtcdClient client, Timeouts timeouts) throws InterruptedException {
-        try {
-            return ClusterProbe.require(client, timeouts);
-        } catch (OperatorException e) {
-            if (!interruptedRecovery()) {
-                throw e;
-            }
-            throw new OperatorException(
-                    e.failure().withHint("a recovery was interrupted: run recover to see how to continue"), e);
-        }
     }
 
     private boolean interruptedRecovery() {

@@ -5,6 +5,8 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.change.journal.EndpointDiagnosis;
+import dev.quorate.feature.SharedServices;
 import dev.quorate.session.Connections;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
@@ -40,19 +42,16 @@ public final class ClusterStatus {
     private final Clock clock;
     private final Function<String, KnownBackups> backups;
     private final SizeLog sizes;
+    private final EndpointDiagnosis diagnosis;
 
     /** @param backups of a cluster, by its name */
-    ClusterStatus(
-            Sessions sessions,
-            Connections connections,
-            Clock clock,
-            Function<String, KnownBackups> backups,
-            SizeLog sizes) {
-        this.sessions = sessions;
-        this.connections = connections;
-        this.clock = clock;
+    ClusterStatus(SharedServices shared, Function<String, KnownBackups> backups) {
+        this.sessions = shared.sessions();
+        this.connections = shared.connections();
+        this.clock = shared.clock();
         this.backups = backups;
-        this.sizes = sizes;
+        this.sizes = shared.sizes();
+        this.diagnosis = shared.diagnosis();
     }
 
     /** Uses the session as later lines will see it, unless only this line has a login for the same cluster. */
@@ -79,20 +78,23 @@ public final class ClusterStatus {
         Duration taken = Duration.ofNanos(System.nanoTime() - start);
         requireTold(look);
         return switch (look) {
-            case ProbeResult.Nothing nothing -> new SilentReport(cluster, nothing.replies());
+            case ProbeResult.Nothing nothing ->
+                new SilentReport(cluster, nothing.replies(), diagnosis.of(nothing, Map.of()));
             case ClusterState state -> {
                 sizes.add(state);
                 Duration deadline = timeForDetails(timeouts, taken);
                 Map<Endpoint, Long> days = certificateDays(client, state, deadline);
                 Map<Endpoint, Metrics> metrics = metrics(client, state, deadline.multipliedBy(2));
+                Map<Endpoint, Long> quotas = quotas(state, metrics);
                 yield new MembersReport(
                         cluster,
                         state,
                         days,
-                        quotas(state, metrics),
+                        quotas,
                         unready(client, state, timeouts.dial()),
                         uptimes(metrics),
-                        cluster.map(backups).orElse(KnownBackups.NONE));
+                        cluster.map(backups).orElse(KnownBackups.NONE),
+                        diagnosis.of(state, quotas));
             }
         };
     }

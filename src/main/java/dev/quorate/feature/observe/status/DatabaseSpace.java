@@ -1,10 +1,10 @@
 package dev.quorate.feature.observe.status;
 
 import dev.quorate.adapter.etcd.Alarm;
-import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.QuotaUse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,18 +17,7 @@ import java.util.Optional;
  * @param unknown names of the members that do not report their quota
  * @param exceeded whether the NOSPACE alarm is raised
  */
-record DatabaseSpace(long revision, Optional<Fill> fullest, List<String> unknown, boolean exceeded) {
-
-    private static final long NEARLY_FULL = 80;
-
-    /**
-     * How full the database of one member is. etcd counts the whole file against the quota, not only the space in use.
-     */
-    record Fill(String member, long size, long quota) {
-        long percent() {
-            return Math.round(100.0 * size / quota);
-        }
-    }
+record DatabaseSpace(long revision, Optional<QuotaUse> fullest, List<String> unknown, boolean exceeded) {
 
     /** Empty if no member answers. */
     static Optional<DatabaseSpace> of(MembersReport report) {
@@ -36,14 +25,12 @@ record DatabaseSpace(long revision, Optional<Fill> fullest, List<String> unknown
         List<MemberState> answering = state.members().stream()
                 .filter(member -> member.status().isPresent())
                 .toList();
-        Optional<Fill> fullest = answering.stream()
-                .flatMap(member -> fill(member, report).stream())
-                .max(Comparator.comparingDouble(fill -> (double) fill.size() / fill.quota()));
+        Optional<QuotaUse> fullest = QuotaUse.fullest(state, report.quotas());
         List<String> unknown = answering.stream()
                 .filter(member -> report.quota(member).isEmpty())
                 .map(MemberState::name)
                 .toList();
-        boolean exceeded = state.alarms().stream().anyMatch(alarm -> alarm.type() == Alarm.Type.NOSPACE);
+        boolean exceeded = state.raised(Alarm.Type.NOSPACE);
         return answering.stream()
                 .flatMap(member -> member.status().stream())
                 .map(status -> status.header().revision())
@@ -51,23 +38,11 @@ record DatabaseSpace(long revision, Optional<Fill> fullest, List<String> unknown
                 .map(revision -> new DatabaseSpace(revision, fullest, unknown, exceeded));
     }
 
-    private static Optional<Fill> fill(MemberState member, MembersReport report) {
-        Optional<Long> size = member.status().map(EndpointStatus::dbSize);
-        return report.quota(member).flatMap(quota -> size.map(bytes -> new Fill(member.name(), bytes, quota)));
-    }
-
-    /** What to do before the quota is reached; empty while there is enough space. */
-    String next() {
-        return fullest.filter(fill -> fill.percent() >= NEARLY_FULL)
-                .map(fill -> "free space before etcd refuses writes: space recover")
-                .orElse("");
-    }
-
     String text() {
         return "revision " + revision + "; " + fullest.map(this::known).orElseGet(this::nothingKnown);
     }
 
-    private String known(Fill fill) {
+    private String known(QuotaUse fill) {
         String others = unknown.isEmpty() ? "" : "; quota of " + String.join(", ", unknown) + " unknown";
         return "database %d %% full (%s of %s at %s)%s"
                 .formatted(

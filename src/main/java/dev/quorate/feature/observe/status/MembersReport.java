@@ -6,6 +6,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberState;
 import java.time.Duration;
 import java.util.Comparator;
@@ -29,7 +30,8 @@ record MembersReport(
         Map<Endpoint, Long> quotas,
         Map<Endpoint, String> unready,
         Map<Endpoint, Duration> uptimes,
-        KnownBackups backups)
+        KnownBackups backups,
+        Diagnosis diagnosis)
         implements StatusReport {
 
     MembersReport {
@@ -44,17 +46,7 @@ record MembersReport(
         List<MemberRow> rows = state.members().stream()
                 .map(member -> MemberRow.of(member, this))
                 .toList();
-        return new StatusView(this, rows, verdict());
-    }
-
-    /** Advice on the quorum and on alarms comes before advice on database space. */
-    private QuorumSummary verdict() {
-        QuorumSummary verdict = QuorumSummary.of(state);
-        return verdict.next().isEmpty()
-                ? new QuorumSummary(
-                        verdict.text(),
-                        DatabaseSpace.of(this).map(DatabaseSpace::next).orElse(""))
-                : verdict;
+        return new StatusView(this, rows);
     }
 
     Optional<Long> certificateDays(MemberState member) {
@@ -104,7 +96,10 @@ record MembersReport(
     @Override
     public void requireQuorum() {
         if (state.split().isPresent()) {
-            throw OperatorException.of(ExitCode.ERROR, "the endpoints belong to different clusters", "run recover");
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the endpoints belong to different clusters",
+                    "stop your clients, then run " + diagnosis.next());
         }
         if (!state.quorum()) {
             throw OperatorException.of(ExitCode.ERROR, "the cluster has no quorum");

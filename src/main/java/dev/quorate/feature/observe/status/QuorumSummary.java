@@ -1,41 +1,28 @@
 package dev.quorate.feature.observe.status;
 
-import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.MemberState;
-import dev.quorate.session.health.Role;
-import java.util.List;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
-/**
- * The state of a cluster in one sentence.
- *
- * @param text how many votes there are and what that means
- * @param next what to do next; empty if there is nothing to do
- */
-record QuorumSummary(String text, String next) {
+/** The votes of a cluster in one sentence. */
+final class QuorumSummary {
 
-    static QuorumSummary of(ClusterState state) {
+    private QuorumSummary() {}
+
+    static String of(ClusterState state) {
         Quorum votes = state.votes();
         if (state.split().isPresent()) {
-            return new QuorumSummary("SPLIT: " + state.split().get(), "stop your clients, then run recover");
+            return "SPLIT: " + state.split().get();
         }
         if (state.behindProxy()) {
-            return new QuorumSummary(
-                    "quorum: the cluster has a leader; a gRPC proxy hides its members",
-                    state.alarms().isEmpty() ? "to see the members, name their own endpoints" : nextOfAlarms(state));
+            return "quorum: the cluster has a leader; a gRPC proxy hides its members";
         }
         if (votes.present()) {
-            return new QuorumSummary("quorum: " + counted(votes) + "; " + room(votes), nextWithQuorum(state));
+            return "quorum: " + counted(votes) + "; " + room(votes);
         }
         if (state.quorum()) {
-            return new QuorumSummary(
-                    "quorum: the cluster decides, but only " + counted(votes) + " as seen from here",
-                    "name endpoints that can be reached from here: " + absent(state));
+            return "quorum: the cluster decides, but only " + counted(votes) + " as seen from here";
         }
-        return new QuorumSummary("NO QUORUM: " + counted(votes) + "; nothing can be written", nextWithoutQuorum(state));
+        return "NO QUORUM: " + counted(votes) + "; nothing can be written";
     }
 
     private static String counted(Quorum votes) {
@@ -49,49 +36,5 @@ record QuorumSummary(String text, String next) {
             case 1 -> "one more may fail";
             default -> votes.tolerance() + " more may fail";
         };
-    }
-
-    private static String nextWithQuorum(ClusterState state) {
-        if (!state.alarms().isEmpty()) {
-            return nextOfAlarms(state);
-        }
-        if (state.votes().unhealthy() > 0) {
-            return "restore " + absent(state) + " before anything else fails";
-        }
-        return "";
-    }
-
-    private static String nextOfAlarms(ClusterState state) {
-        if (state.alarms().stream().anyMatch(alarm -> alarm.type() == Alarm.Type.CORRUPT)) {
-            return "CORRUPT alarm, writes are refused: run recover";
-        }
-        return "NOSPACE alarm, writes are refused: run space recover";
-    }
-
-    /** Members that run without a leader can vote again as soon as enough of them are connected. */
-    private static String nextWithoutQuorum(ClusterState state) {
-        List<MemberState> running = voters(state, member -> member.role() == Role.LEADERLESS);
-        int missing = state.votes().missing() - running.size();
-        if (missing <= 0) {
-            return names(running) + " run without a leader: wait for an election, then check the network between them";
-        }
-        return "restart or repair " + missing + " of "
-                + names(voters(state, member -> member.status().isEmpty()))
-                + "; lost members cannot be removed now, because that needs a quorum too";
-    }
-
-    private static String absent(ClusterState state) {
-        return names(voters(state, member -> !member.healthy()));
-    }
-
-    private static List<MemberState> voters(ClusterState state, Predicate<MemberState> wanted) {
-        return state.members().stream()
-                .filter(MemberState::votes)
-                .filter(wanted)
-                .toList();
-    }
-
-    private static String names(List<MemberState> members) {
-        return members.stream().map(MemberState::name).collect(Collectors.joining(", "));
     }
 }

@@ -5,12 +5,13 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.Reply;
+import dev.quorate.session.health.Diagnosis;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /** The status of a cluster of which no endpoint answered, so that its members are not known either. */
-record SilentReport(Optional<String> cluster, List<Reply<?>> replies) implements StatusReport {
+record SilentReport(Optional<String> cluster, List<Reply<?>> replies, Diagnosis diagnosis) implements StatusReport {
 
     static final String VERDICT = "unknown: no endpoint answers";
 

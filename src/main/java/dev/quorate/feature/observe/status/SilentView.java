@@ -28,6 +28,8 @@ record SilentView(SilentReport report) implements View {
         report.cluster().ifPresent(name -> fields.put("cluster", name));
         return fields.put("quorum", Tree.fields().put("present", false).build())
                 .put("verdict", SilentReport.VERDICT)
+                .put("next", report.diagnosis().next())
+                .put("diagnosis", report.diagnosis().tree())
                 .put(
                         "endpoints",
                         Tree.array(report.replies().stream()
@@ -46,7 +48,8 @@ record SilentView(SilentReport report) implements View {
 
     @Override
     public Table table() {
-        return Table.leftAligned(List.of("endpoint", "role", "error"), rows()).withCaption(SilentReport.VERDICT);
+        return Table.leftAligned(List.of("endpoint", "role", "error"), rows())
+                .withCaption(SilentReport.VERDICT + "\n" + next());
     }
 
     @Override
@@ -58,6 +61,11 @@ record SilentView(SilentReport report) implements View {
     public void lines(LineSink out) {
         rows().forEach(row -> out.line(String.join(", ", row)));
         out.words(SilentReport.VERDICT);
+        out.line(next());
+    }
+
+    private String next() {
+        return "next: " + report.diagnosis().next();
     }
 
     @Override
@@ -69,5 +77,6 @@ record SilentView(SilentReport report) implements View {
             out.line("");
         }
         out.line("\"verdict\" : " + GoText.quote(SilentReport.VERDICT));
+        out.line("\"next\" : " + GoText.quote(report.diagnosis().next()));
     }
 }

@@ -34,8 +34,7 @@ public record StatusFeature(SharedServices shared, Function<String, Optional<Ins
     }
 
     private ClusterStatus status() {
-        return new ClusterStatus(
-                shared.sessions(), shared.connections(), shared.clock(), this::backups, shared.sizes());
+        return new ClusterStatus(shared, this::backups);
     }
 
     private KnownBackups backups(String cluster) {

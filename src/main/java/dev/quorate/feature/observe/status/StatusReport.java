@@ -3,12 +3,29 @@ package dev.quorate.feature.observe.status;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.View;
+import dev.quorate.session.health.Diagnosis;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The result of {@code status}. */
 sealed interface StatusReport permits MembersReport, SilentReport {
 
     View view();
+
+    Diagnosis diagnosis();
+
+    /** The condition, unless the cluster is healthy, and the next step, if there is one. */
+    default List<String> diagnosisLines() {
+        Diagnosis found = diagnosis();
+        List<String> lines = new ArrayList<>();
+        if (!found.healthy()) {
+            lines.add(found.severity().word() + ": " + found.condition().text());
+        }
+        if (!found.next().isEmpty()) {
+            lines.add("next: " + found.next());
+        }
+        return lines;
+    }
 
     /** The view for the output of {@code line}. */
     default View view(Invocation line) {

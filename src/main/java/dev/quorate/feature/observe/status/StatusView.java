@@ -14,16 +14,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verdict, boolean atTerminal)
-        implements View {
+record StatusView(MembersReport report, List<MemberRow> rows, boolean atTerminal) implements View {
 
-    StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verdict) {
-        this(report, rows, verdict, false);
+    StatusView(MembersReport report, List<MemberRow> rows) {
+        this(report, rows, false);
     }
 
     /** The same, but a known bug of etcd is rated as {@code doctor} rates it, not as a state of this cluster. */
     StatusView forTerminal() {
-        return new StatusView(report, rows, verdict, true);
+        return new StatusView(report, rows, true);
     }
 
     @Override
@@ -32,8 +31,9 @@ record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verd
         report.cluster().ifPresent(name -> fields.put("cluster", name));
         fields.put("cluster_id", Long.toHexString(report.state().clusterId()))
                 .put("quorum", quorum())
-                .put("verdict", verdict.text());
-        putUnlessEmpty(fields, "next", verdict.next());
+                .put("verdict", QuorumSummary.of(report.state()));
+        putUnlessEmpty(fields, "next", report.diagnosis().next());
+        fields.put("diagnosis", report.diagnosis().tree());
         DatabaseSpace.of(report).ifPresent(space -> fields.put("revision", space.revision()));
         ClusterVersions.worst(report.state()).ifPresent(text -> fields.put("advisory", text));
         StorageFormat.of(report.state()).target().ifPresent(target -> fields.put("downgrade_target", target));
@@ -126,8 +126,12 @@ record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verd
                         .orElse("");
         String backups =
                 report.backups().lines().stream().map(text -> text + "\n").collect(Collectors.joining());
-        String next = verdict.next().isEmpty() ? "" : "\nnext: " + verdict.next();
-        return report.recentStarts().map(text -> text + "\n").orElse("") + space + backups + verdict.text() + next;
+        String next = report.diagnosisLines().stream().map(text -> "\n" + text).collect(Collectors.joining());
+        return report.recentStarts().map(text -> text + "\n").orElse("")
+                + space
+                + backups
+                + QuorumSummary.of(report.state())
+                + next;
     }
 
     private Optional<String> space() {
@@ -152,7 +156,7 @@ record StatusView(MembersReport report, List<MemberRow> rows, QuorumSummary verd
         space().ifPresent(text -> out.line("\"space\" : " + GoText.quote(text)));
         ClusterVersions.worst(report.state()).ifPresent(text -> out.line("\"advisory\" : " + GoText.quote(text)));
         report.backups().lines().forEach(text -> out.line("\"backup\" : " + GoText.quote(text)));
-        out.line("\"verdict\" : " + GoText.quote(verdict.text()));
-        out.line("\"next\" : " + GoText.quote(verdict.next()));
+        out.line("\"verdict\" : " + GoText.quote(QuorumSummary.of(report.state())));
+        out.line("\"next\" : " + GoText.quote(report.diagnosis().next()));
     }
 }

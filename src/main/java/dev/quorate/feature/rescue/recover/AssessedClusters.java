@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the cluster that a line is about, and connects to it. */
@@ -42,7 +43,16 @@ final class AssessedClusters {
     }
 
     <T> T with(Invocation line, Work<T> work) throws InterruptedException {
-        return line.get(UnknownCluster.HOSTS).isEmpty() ? connected(line, work) : work.on(onHosts(line));
+        return line.get(UnknownCluster.HOSTS).isEmpty()
+                ? connected(known(line), () -> unknown(false).with(line), work)
+                : work.on(onHosts(line));
+    }
+
+    /** Works on the cluster that the session is connected to. */
+    <T> T inUse(Work<T> work) throws InterruptedException {
+        boolean hasFile =
+                sessions.current().cluster().filter(choice.files()::has).isPresent() && !hasOtherEndpoints();
+        return connected(hasFile ? Optional.of(choice.current()) : Optional.empty(), () -> unknown(false), work);
     }
 
     private AssessedCluster onHosts(Invocation line) throws InterruptedException {
@@ -53,7 +63,7 @@ final class AssessedClusters {
                     "--hosts is for a cluster without a cluster file",
                     "give either the cluster or --hosts");
         }
-        UnknownCluster unknown = unknown(line);
+        UnknownCluster unknown = unknown(true).with(line);
         KnownCluster found = unknown.find(line, shared.clusterHosts(), shared.home());
         return new AssessedCluster(
                 unknown.name(),
@@ -66,16 +76,14 @@ final class AssessedClusters {
     }
 
     /** It gets the name of its context, or else one that nothing has yet. */
-    private UnknownCluster unknown(Invocation line) {
+    private UnknownCluster unknown(boolean bySsh) {
         Session session = sessions.current();
         String name = session.cluster()
-                .filter(context -> !choice.files().has(context)
-                        && line.get(UnknownCluster.HOSTS).isEmpty())
+                .filter(context -> !choice.files().has(context) && !bySsh)
                 .orElseGet(this::freeName);
         return UnknownCluster.of(
-                line,
                 name,
-                line.get(UnknownCluster.HOSTS).isEmpty() ? session.etcd() : choice.connectionTo(name),
+                bySsh ? choice.connectionTo(name) : session.etcd(),
                 session.etcd().endpoints().equals(sessions.standing().etcd().endpoints()));
     }
 
@@ -92,9 +100,9 @@ final class AssessedClusters {
      * Makes a new connection: that of the session may be older than the problem. Without one, as when the password is refused or
      * the certificates are not on this machine, the hosts still say much.
      */
-    private <T> T connected(Invocation line, Work<T> work) throws InterruptedException {
-        Optional<KnownCluster> known = known(line);
-        Optional<UnknownCluster> unknown = known.isPresent() ? Optional.empty() : Optional.of(unknown(line));
+    private <T> T connected(Optional<KnownCluster> known, Supplier<UnknownCluster> withoutFile, Work<T> work)
+            throws InterruptedException {
+        Optional<UnknownCluster> unknown = known.isPresent() ? Optional.empty() : Optional.of(withoutFile.get());
         Optional<KnownCluster> other = known.filter(cluster -> !isInUse(cluster));
         String name = other.map(cluster -> cluster.spec().name())
                 .orElseGet(() -> known.isEmpty() && hasOtherEndpoints()

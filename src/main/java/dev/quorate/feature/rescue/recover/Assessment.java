@@ -1,6 +1,11 @@
 package dev.quorate.feature.rescue.recover;
 
+import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.audit.AuditEvent;
+import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.ClusterCondition;
+import dev.quorate.session.health.Diagnosis;
+import dev.quorate.session.health.QuotaUse;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,6 +22,17 @@ record Assessment(ClusterEvidence evidence, ClusterCondition condition, List<Str
         advice = List.copyOf(advice);
     }
 
+    /** What all commands show: the diagnosis of the endpoints, made exact by this, with the risks that were found. */
+    Diagnosis diagnosis() {
+        Diagnosis exact = evidence.ofEndpoints().refinedTo(condition, reasons, advice);
+        Diagnosis found = evidence.state()
+                .map(state -> QuotaUse.addTo(exact, state, evidence.serving().quotas(), evidence.context()))
+                .orElse(exact);
+        boolean full = evidence.members().stream().anyMatch(MemberEvidence::diskFull);
+        return found.atLeast(full ? Severity.BLOCKER : Severity.NOTE)
+                .atLeast(evidence.recovery().isPresent() ? Severity.WARNING : Severity.NOTE);
+    }
+
     MemberCondition conditionOf(MemberEvidence member) {
         return condition == ClusterCondition.SPLIT
                 ? Assessor.conditionInSplit(evidence, member)
@@ -28,14 +44,12 @@ record Assessment(ClusterEvidence evidence, ClusterCondition condition, List<Str
         Stream<String> members = evidence.members().stream()
                 .filter(member -> conditionOf(member) != MemberCondition.SERVES)
                 .map(member -> member.name() + ": " + conditionOf(member).text());
-        Stream<String> recommended = advice.stream()
-                .limit(1)
-                .map(first -> "recommended: "
-                        + (first.command().isEmpty() ? first.effect() : first.command() + " (" + first.effect() + ")"));
+        Diagnosis found = diagnosis();
+        Stream<String> recommended = found.steps().stream().map(step -> "recommended: " + step.text());
         return AuditEvent.of(
                 AuditEvent.Kind.ASSESSMENT,
-                condition.text(),
-                Stream.of(members, reasons.stream(), recommended)
+                found.condition().text(),
+                Stream.of(members, found.reasons().stream(), recommended)
                         .flatMap(each -> each)
                         .toList());
     }

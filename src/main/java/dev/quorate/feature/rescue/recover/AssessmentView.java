@@ -6,6 +6,8 @@ import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
+import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.Diagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +21,10 @@ record AssessmentView(Assessment assessment) implements View {
 
     private static final List<String> EXPENDABLE = List.of("version", "free disk", "log index", "log term", "process");
 
+    private Diagnosis diagnosis() {
+        return assessment.diagnosis();
+    }
+
     private ClusterEvidence evidence() {
         return assessment.evidence();
     }
@@ -27,18 +33,20 @@ record AssessmentView(Assessment assessment) implements View {
     public Tree tree() {
         return Tree.fields()
                 .put("cluster", evidence().cluster())
-                .put("condition", assessment.condition().word())
+                .put("condition", diagnosis().condition().word())
                 .put(
                         "reasons",
-                        Tree.array(assessment.reasons().stream().map(Tree::of).toList()))
+                        Tree.array(diagnosis().reasons().stream().map(Tree::of).toList()))
                 .put(
                         "advice",
-                        Tree.array(assessment.advice().stream()
+                        Tree.array(diagnosis().advice().stream()
                                 .map(each -> Tree.fields()
                                         .put("command", each.command())
                                         .put("effect", each.effect())
+                                        .put("further", each.further())
                                         .build())
                                 .toList()))
+                .put("diagnosis", diagnosis().tree())
                 .put(
                         "members",
                         Tree.array(
@@ -122,16 +130,17 @@ record AssessmentView(Assessment assessment) implements View {
 
     private List<String> text() {
         List<String> lines = new ArrayList<>();
-        lines.add(evidence().cluster() + ": " + assessment.condition().text());
-        assessment.reasons().forEach(reason -> lines.add("  " + reason));
-        for (int i = 0; i < assessment.advice().size(); i++) {
-            Advice advice = assessment.advice().get(i);
-            lines.add((i == 0 ? "do: " : "or: ") + (advice.command().isEmpty() ? advice.effect() : advice.command()));
+        lines.add(evidence().cluster() + ": " + diagnosis().condition().text());
+        diagnosis().reasons().forEach(reason -> lines.add("  " + reason));
+        String lead = "do: ";
+        for (Advice advice : diagnosis().advice()) {
+            lines.add((advice.further() ? "then: " : lead) + advice.action());
             if (!advice.command().isEmpty()) {
                 lines.add("    " + advice.effect());
             }
+            lead = "or: ";
         }
-        assessment.condition().runbook().ifPresent(book -> lines.add("more: runbook " + book.name()));
+        Runbook.named(diagnosis().condition().runbook()).ifPresent(book -> lines.add("more: runbook " + book.name()));
         return lines;
     }
 

@@ -4,6 +4,8 @@ import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.feature.rescue.recover.EndpointEvidence.Identity;
+import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,7 +6,9 @@ import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.SizeLog;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
  * @param seen the last revision that this console has seen of it
  * @param highest the highest revision that it is known to have had with its present data
  * @param snapshot the newest undamaged one here; searched for only without a quorum, or if the revision has fallen
- * @param serving collected only if all members serve
+ * @param serving collected only with a quorum
  * @param unknown empty if it has a cluster file
  */
 record ClusterEvidence(
@@ -60,6 +62,13 @@ record ClusterEvidence(
     /** What commands without an argument for the cluster need to mean this one, with a space before it; see {@code scope}. */
     String context() {
         return unknown.map(UnknownCluster::connection).orElse(scope.isEmpty() ? "" : " --context " + cluster);
+    }
+
+    /** What the endpoints alone show, as {@code status} and the prompt see it. */
+    Diagnosis ofEndpoints() {
+        return state.map(seen -> Diagnosis.of(seen, context()))
+                .orElseGet(() -> Diagnosis.of(
+                        refusal.isPresent() ? ClusterCondition.LOCKED_OUT : ClusterCondition.UNKNOWN, context()));
     }
 
     /** From the members that answer, else from their data; empty if it is not clear which data belongs to the cluster. */

@@ -311,9 +311,7 @@ final class EvidenceCollector {
         try {
             Future<List<EndpointEvidence>> each = thread.submit(() -> each(client, timeouts));
             ProbeResult together = ClusterProbe.afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real());
-            ServingEvidence serving = together instanceof ClusterState state
-                            && state.quorum()
-                            && state.members().stream().allMatch(MemberState::healthy)
+            ServingEvidence serving = together instanceof ClusterState state && state.quorum()
                     ? ServingEvidence.of(client, assessed.settings(), state)
                     : ServingEvidence.NONE;
             return new Endpoints(Optional.of(together), each.get(), serving, start);

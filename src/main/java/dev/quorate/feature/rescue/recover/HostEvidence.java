@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
+import dev.quorate.session.health.DiskRoom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,9 +18,6 @@ import java.util.List;
  * @param ahead how far the clock is ahead of this machine's, in whole seconds
  */
 record HostEvidence(State service, long free, Duration ahead) {
-
-    /** etcd allocates a file of this size for its write-ahead log, and ends if it cannot. */
-    private static final long LEAST_FREE = 64L << 20;
 
     private static final long UNKNOWN = -1;
 
@@ -51,7 +49,7 @@ record HostEvidence(State service, long free, Duration ahead) {
     }
 
     boolean diskFull() {
-        return knowsFree() && free < LEAST_FREE;
+        return knowsFree() && DiskRoom.isFull(free);
     }
 
     boolean clockWrong() {

@@ -4,6 +4,8 @@ import static dev.quorate.feature.rescue.recover.MemberEvidence.names;
 
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.SizeLog;
 import java.time.Duration;
 import java.time.Instant;

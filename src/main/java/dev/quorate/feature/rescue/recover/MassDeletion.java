@@ -9,6 +9,7 @@ import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.adapter.etcd.WatchRequest;
 import dev.quorate.adapter.etcd.WatchResponse;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.health.Advice;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.health.Advice;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,6 +2,8 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.RevisionGap;

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.health.Advice;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -87,7 +87,7 @@ final class RecoverCommands implements CommandGroup {
         Assessment assessment = clusters.with(line, cluster -> Assessor.of(collector.of(cluster)));
         auditor.recordIfPossible(start, assessment.evidence().cluster(), assessment.event(), 0);
         line.print(new AssessmentView(assessment));
-        if (assessment.condition() != ClusterCondition.HEALTHY) {
+        if (!assessment.diagnosis().healthy()) {
             throw OperatorException.of(ExitCode.ERROR, assessment.evidence().cluster() + " is not healthy");
         }
     }

@@ -5,6 +5,7 @@ import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.session.health.DiagnosedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,15 @@ public record RecoverFeature(SharedServices shared, Function<String, Optional<La
         return Map.of(
                 CompletionKind.RUNBOOK,
                 () -> Runbook.all().stream().map(Runbook::name).toList());
+    }
+
+    /** The diagnosis that {@code recover} makes of the cluster that the session is connected to. */
+    public DiagnosedCluster diagnose() throws InterruptedException {
+        ClusterEvidence evidence = new AssessedClusters(shared).inUse(collector()::of);
+        return new DiagnosedCluster(
+                Assessor.of(evidence).diagnosis(),
+                evidence.state(),
+                evidence.serving().hashes());
     }
 
     private EvidenceArchive archive() {

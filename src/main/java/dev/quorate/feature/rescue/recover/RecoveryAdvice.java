@@ -2,6 +2,8 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.base.time.DurationText;
 import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
+import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.ClusterCondition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +25,7 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
     private static final Set<ClusterCondition> REPAIRED_FIRST = Set.of(
             ClusterCondition.NO_SPACE,
             ClusterCondition.CORRUPT,
+            ClusterCondition.DAMAGED_MEMBER,
             ClusterCondition.DISK_FULL,
             ClusterCondition.NETWORK_SPLIT,
             ClusterCondition.CERTIFICATES_EXPIRED);

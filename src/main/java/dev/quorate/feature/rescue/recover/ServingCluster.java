@@ -4,16 +4,17 @@ import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberState;
-import java.util.ArrayList;
+import dev.quorate.session.health.QuotaUse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,15 +37,10 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
                 .orElseGet(this::healthy);
     }
 
-    /** Whether there is such an alarm, even one of a former member: etcd refuses writes until it is disarmed. */
-    private boolean raised(Alarm.Type type) {
-        return state.alarms().stream().anyMatch(alarm -> alarm.type() == type);
-    }
-
     /** The hashes count more than the alarm: a corrupt leader raises it for the members that differ from itself. */
     private Optional<Assessment> corrupt() {
         MemberHashes hashes = evidence.serving().hashes();
-        if (!hashes.differ() && !raised(Alarm.Type.CORRUPT)) {
+        if (!hashes.differ() && !state.raised(Alarm.Type.CORRUPT)) {
             return Optional.empty();
         }
         List<Advice> advice = (hashes.differ() ? outvoted(hashes) : alarmed(hashes))
@@ -88,10 +84,8 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
     }
 
     private Optional<Assessment> full() {
-        Advice advice = new Advice(
-                "space recover" + evidence.context(), "compacts and defragments; history is lost, no current key is");
-        return raised(Alarm.Type.NOSPACE)
-                ? found(ClusterCondition.NO_SPACE, List.of(), List.of(advice))
+        return state.raised(Alarm.Type.NOSPACE)
+                ? found(ClusterCondition.NO_SPACE, List.of(), List.of(QuotaUse.makeRoom(evidence.context())))
                 : Optional.empty();
     }
 
@@ -135,7 +129,7 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
         }
         boolean damaged = !evidence.members(MemberCondition.DAMAGED::equals).isEmpty();
         return found(
-                damaged ? ClusterCondition.CORRUPT : ClusterCondition.DEGRADED,
+                damaged ? ClusterCondition.DAMAGED_MEMBER : ClusterCondition.DEGRADED,
                 removedWithData(),
                 broken.stream()
                         .sorted(Comparator.comparing(evidence::conditionOf))
@@ -175,13 +169,7 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
     }
 
     private Optional<Assessment> mixedVersions() {
-        TreeMap<EtcdVersion, List<String>> running = new TreeMap<>();
-        for (MemberState member : state.members()) {
-            member.status()
-                    .flatMap(status -> EtcdVersion.parse(status.version()))
-                    .ifPresent(version -> running.computeIfAbsent(version, _ -> new ArrayList<>())
-                            .add(member.name()));
-        }
+        var running = state.versions();
         if (running.size() < 2) {
             return Optional.empty();
         }

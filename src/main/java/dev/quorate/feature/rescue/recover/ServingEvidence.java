@@ -11,6 +11,8 @@ import dev.quorate.base.time.Sleeper;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.MemberQuotas;
+import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
 import java.time.Duration;
@@ -22,15 +24,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What can be wrong although all members serve.
+ * What can be wrong with members that serve.
  *
  * @param refusal why etcd does not know who this client is
- * @param syncs the mean time that each member takes to sync its log, in seconds, by its name
+ * @param syncs the mean time that each member takes to sync its log, in seconds, by its name; measured only if all serve
+ * @param quotas the maximum size of the database at each endpoint
  */
 record ServingEvidence(
-        Optional<Failure> refusal, MemberHashes hashes, Map<String, Double> syncs, MassDeletion.Search deletion) {
+        Optional<Failure> refusal,
+        MemberHashes hashes,
+        Map<String, Double> syncs,
+        MassDeletion.Search deletion,
+        Map<Endpoint, Long> quotas) {
+
     static final ServingEvidence NONE =
-            new ServingEvidence(Optional.empty(), MemberHashes.NONE, Map.of(), MassDeletion.Search.NONE);
+            new ServingEvidence(Optional.empty(), MemberHashes.NONE, Map.of(), MassDeletion.Search.NONE, Map.of());
 
     /** Seconds for a sync of the log: as long as etcd's default interval between heartbeats. */
     static final double SLOW_SYNC = 0.1;
@@ -43,9 +51,13 @@ record ServingEvidence(
     static ServingEvidence of(EtcdClient client, EtcdSettings settings, ClusterState state)
             throws InterruptedException {
         Duration deadline = settings.timeouts().command();
+        Map<Endpoint, Long> quotas = MemberQuotas.of(client, state, deadline);
+        MemberHashes hashes = MemberHashes.of(client, state.members(), deadline);
+        if (!state.members().stream().allMatch(MemberState::healthy)) {
+            return new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, quotas);
+        }
         Optional<Failure> refusal = refusal(client, settings);
         List<Metrics> before = metrics(client, state, deadline);
-        MemberHashes hashes = MemberHashes.of(client, state.members(), deadline);
         MassDeletion.Search deletion = refusal.isPresent() ? MassDeletion.Search.NONE : deletion(client, state);
         List<Metrics> after;
         int periods = 0;
@@ -58,7 +70,7 @@ record ServingEvidence(
             String name = state.members().get(i).name();
             meanSync(before.get(i), after.get(i)).ifPresent(seconds -> syncs.put(name, seconds));
         }
-        return new ServingEvidence(refusal, hashes, syncs, deletion);
+        return new ServingEvidence(refusal, hashes, syncs, deletion, quotas);
     }
 
     /** A very slow disk completes too few syncs in one period, and they disappear in the mean since its member started. */

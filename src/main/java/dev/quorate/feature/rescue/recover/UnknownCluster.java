@@ -16,10 +16,11 @@ import dev.quorate.model.spec.SshSpec;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.SpecWriter;
+import dev.quorate.session.ConnectionFlags;
 import dev.quorate.session.QuorateHome;
+import dev.quorate.session.health.Advice;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A cluster without a cluster file, known only by its endpoints or by its hosts.
@@ -41,23 +42,19 @@ record UnknownCluster(String name, List<String> hosts, String flags, String conn
      * @param settings how the operator connects to it
      * @param standing whether later lines connect in the same way
      */
-    static UnknownCluster of(Values line, String name, EtcdSettings settings, boolean standing) {
-        EtcdSettings.Tls tls = settings.tls();
-        String files = flag("cacert", tls.caCertificate()) + flag("cert", tls.certificate()) + flag("key", tls.key());
-        String endpoints = settings.endpoints().stream().map(Endpoint::text).collect(Collectors.joining(","));
-        List<String> hosts = line.get(HOSTS).isEmpty()
-                ? settings.endpoints().stream().map(Endpoint::host).distinct().toList()
-                : line.get(HOSTS);
+    static UnknownCluster of(String name, EtcdSettings settings, boolean standing) {
+        List<String> hosts =
+                settings.endpoints().stream().map(Endpoint::host).distinct().toList();
         return new UnknownCluster(
-                name,
-                hosts,
-                flag("ssh-user", line.get(SSH_USER)) + flag("unit", line.get(UNIT)) + files,
-                standing ? "" : flag("endpoints", Optional.of(endpoints)) + files);
+                name, hosts, ConnectionFlags.of(settings.tls()), standing ? "" : ConnectionFlags.of(settings));
     }
 
-    private static String flag(String name, Optional<?> value) {
-        return value.map(given -> " --" + name + " " + Quoting.of(given.toString()))
-                .orElse("");
+    /** With what {@code line} says about its hosts. */
+    UnknownCluster with(Values line) {
+        String access =
+                ConnectionFlags.flag("ssh-user", line.get(SSH_USER)) + ConnectionFlags.flag("unit", line.get(UNIT));
+        return new UnknownCluster(
+                name, line.get(HOSTS).isEmpty() ? hosts : line.get(HOSTS), access + flags, connection);
     }
 
     /** Reads what its cluster file would say from its hosts. Nothing is written. */

@@ -95,7 +95,7 @@ class DoctorAlertsIT {
         assertFinds("1s", "warning: etcd1: it saw the leader change");
 
         etcd.server(2).kill();
-        assertFinds("1s", "warning: etcd3: .*member replace etcd3");
+        assertFinds("1s", "warning: degraded: .*recover --hosts ", "warning: etcd3: ");
 
         etcd.server(1).kill();
         assertFinds("1s", "blocker: no quorum", "blocker: etcd1: it has no leader");

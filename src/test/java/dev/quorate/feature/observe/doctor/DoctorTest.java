@@ -276,7 +276,7 @@ class DoctorTest {
         assertThat(findings())
                 .filteredOn(finding -> finding.contains("etcd1"))
                 .containsExactly(
-                        "warning etcd1: only 20 MB are free on its disk, it needs 268 MB",
+                        "blocker etcd1: only 20 MB are free on its disk, it needs 268 MB",
                         "warning etcd1: snapshot schedule: the newest snapshot is 5h old");
     }
 

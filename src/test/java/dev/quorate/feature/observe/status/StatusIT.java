@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.Program;
 import dev.quorate.Program.Result;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.session.ConnectionFlags;
 import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
@@ -62,7 +63,9 @@ class StatusIT {
         Result result = statusOnce("quorum: 2 of 3 voting members healthy, 2 needed; no more may fail");
 
         assertThat(result.status()).isZero();
-        assertThat(result.output()).endsWith("next: restore etcd3 before anything else fails\n");
+        assertThat(result.output())
+                .endsWith("warning: degraded: the cluster serves, but not every member does\nnext: recover" + flags()
+                        + "\n");
         assertThat(result.error()).hasSize(1).first().asString().startsWith("etcd3: ");
     }
 
@@ -81,7 +84,7 @@ class StatusIT {
 
         assertThat(afterwards.status()).isZero();
         assertThat(afterwards.output())
-                .contains("warning: one more failure stops the cluster", "warning: etcd3: ", "member replace etcd3");
+                .contains("warning: one more failure stops the cluster", "warning: etcd3: ", "recover --hosts ");
     }
 
     @Test
@@ -129,7 +132,7 @@ class StatusIT {
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.output())
                 .contains("NO QUORUM: 0 of 3 voting members healthy, 2 needed; nothing can be written\n")
-                .contains("next: restart or repair 1 of etcd1, etcd2;");
+                .contains("blocker: no quorum: too few members answer\nnext: recover --endpoints ");
         assertThat(result.output().lines().filter(line -> line.contains(", unreachable, ")))
                 .hasSize(2);
     }
@@ -150,6 +153,11 @@ class StatusIT {
     private Result statusOnce(String verdict) {
         return Waits.await(verdict)
                 .until(this::status, result -> result.output().contains(verdict));
+    }
+
+    /** What a later line needs to reach the cluster. */
+    private String flags() {
+        return ConnectionFlags.of(etcd.settings());
     }
 
     private Result status() {

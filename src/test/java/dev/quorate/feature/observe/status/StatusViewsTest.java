@@ -7,8 +7,10 @@ import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
 import dev.quorate.adapter.etcd.EndpointStatus.Storage;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.QuotaUse;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.ViewGolden;
 import java.time.Duration;
@@ -86,7 +88,15 @@ class StatusViewsTest {
                 new Endpoint(C),
                 Duration.ofMinutes(12));
 
-        assertThat(new MembersReport(Optional.empty(), state, Map.of(), Map.of(), Map.of(), uptimes, KnownBackups.NONE)
+        assertThat(new MembersReport(
+                                Optional.empty(),
+                                state,
+                                Map.of(),
+                                Map.of(),
+                                Map.of(),
+                                uptimes,
+                                KnownBackups.NONE,
+                                Diagnosis.of(state, ""))
                         .recentStarts())
                 .contains("started: etcd3 12 min ago; etcd1 just now");
     }
@@ -108,7 +118,8 @@ class StatusViewsTest {
             String name, FakeCluster cluster, Map<Endpoint, Long> quotas, Map<Endpoint, String> unready)
             throws InterruptedException {
         StatusReport report = switch (ClusterProbe.look(cluster, Duration.ofSeconds(2))) {
-            case ProbeResult.Nothing nothing -> new SilentReport(Optional.of("prod"), nothing.replies());
+            case ProbeResult.Nothing nothing ->
+                new SilentReport(Optional.of("prod"), nothing.replies(), Diagnosis.of(nothing, ""));
             case ClusterState state ->
                 new MembersReport(
                         Optional.of("prod"),
@@ -117,7 +128,8 @@ class StatusViewsTest {
                         quotas,
                         unready,
                         Map.of(),
-                        KnownBackups.NONE);
+                        KnownBackups.NONE,
+                        QuotaUse.addTo(Diagnosis.of(state, ""), state, quotas, ""));
         };
         ViewGolden.of(StatusViewsTest.class).check(name, report.view());
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.change.journal.LastSnapshot;
+import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.SizeLog;
 import dev.quorate.testing.ViewGolden;
 import java.nio.file.Path;
@@ -52,7 +54,7 @@ class AssessorTest {
     void replacesAMemberWithDamagedData() {
         expect(
                 new BrokenCluster().serving().damaged().serving(),
-                ClusterCondition.CORRUPT,
+                ClusterCondition.DAMAGED_MEMBER,
                 "recover member etcd2 prod");
         expect(
                 new BrokenCluster()

@@ -198,7 +198,11 @@ final class BrokenCluster {
         hashes.forEach(
                 (name, hash) -> byEndpoint.put(new Endpoint(name.replace("etcd", "https://10.0.0.") + ":2379"), hash));
         serving = new ServingEvidence(
-                Optional.empty(), new MemberHashes(100, byEndpoint, RevisionGap.NONE), syncs, MassDeletion.Search.NONE);
+                Optional.empty(),
+                new MemberHashes(100, byEndpoint, RevisionGap.NONE),
+                syncs,
+                MassDeletion.Search.NONE,
+                Map.of());
         return this;
     }
 
@@ -242,7 +246,11 @@ final class BrokenCluster {
         Endpoint last = members.getLast().state().flatMap(MemberState::endpoint).orElseThrow();
         var gap = new RevisionGap(100, Map.of(last, revision), members.size());
         serving = new ServingEvidence(
-                Optional.empty(), new MemberHashes(revision, Map.of(), gap), Map.of(), MassDeletion.Search.NONE);
+                Optional.empty(),
+                new MemberHashes(revision, Map.of(), gap),
+                Map.of(),
+                MassDeletion.Search.NONE,
+                Map.of());
         return this;
     }
 

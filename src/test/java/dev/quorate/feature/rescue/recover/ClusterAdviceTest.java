@@ -2,6 +2,8 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.ClusterCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -3,6 +3,8 @@ package dev.quorate.feature.rescue.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.change.journal.LastSnapshot;
+import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.ClusterCondition;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

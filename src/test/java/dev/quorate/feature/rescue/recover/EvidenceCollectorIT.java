@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.session.QuorateHome;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.SizeLog;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.EtcdBinaries;

@@ -211,7 +211,7 @@ class RecoverIT {
             assertThat(advice("a recovery is not complete")).isEqualTo(line);
         }
         assertThat(run("status").error()).anyMatch(each -> each.contains("a recovery of this cluster is not complete"));
-        assertThat(run("doctor").error()).anyMatch(each -> each.contains("a recovery was interrupted"));
+        assertThat(run("doctor").error()).anyMatch(each -> each.contains("a recovery is not complete"));
         interrupt(line, "stage .*: verify cluster");
         type("put since 1");
         Path moved = Files.move(file, home.resolve("moved.db"));

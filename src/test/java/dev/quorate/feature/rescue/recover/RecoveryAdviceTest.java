@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.feature.rescue.recover.plan.RecoveryPhase;
 import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
+import dev.quorate.session.health.Advice;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -4,8 +4,12 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.HostReading;
 import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
+import dev.quorate.kernel.finding.Location;
+import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.session.health.DiskRoom;
 
 /** Finds disks without room for the second copy of the database that a defragmentation writes. */
 final class DiskSpaceCheck implements DoctorCheck {
@@ -21,10 +25,11 @@ final class DiskSpaceCheck implements DoctorCheck {
                     .of(member.name())
                     .flatMap(HostReading::free)
                     .filter(free -> free < needed)
-                    .ifPresent(free -> findings.warning(
-                            member.name(),
+                    .ifPresent(free -> findings.add(new Finding(
+                            DiskRoom.isFull(free) ? Severity.BLOCKER : Severity.WARNING,
+                            new Location.Named(member.name()),
                             "only " + ByteSize.text(free) + " are free on its disk, it needs " + ByteSize.text(needed),
-                            "delete old snapshots and data that was moved aside, or enlarge the disk"));
+                            "delete old snapshots and data that was moved aside, or enlarge the disk")));
         }
     }
 }

@@ -20,19 +20,9 @@ final class MemberDownCheck implements DoctorCheck {
                             "it may serve, but cannot be seen from here: " + why,
                             "to check it, name an endpoint of it that can be reached");
                 } else {
-                    findings.warning(
-                            member.name(),
-                            why,
-                            remedy(member.name(), cluster.state().quorum()));
+                    findings.warning(member.name(), why, "recover");
                 }
             }
         }
-    }
-
-    /** No member can be replaced without a quorum. */
-    private static String remedy(String member, boolean quorum) {
-        return quorum
-                ? "host logs --hosts " + member + "; if its host is lost: member replace " + member + " --host ADDRESS"
-                : "recover";
     }
 }

@@ -15,10 +15,7 @@ final class UnstartedMemberCheck implements DoctorCheck {
                 findings.warning(
                         member.name(),
                         "it was added at " + String.join(",", member.member().peerUrls()) + " and has never started",
-                        cluster.state().quorum()
-                                ? "start it, or take it out: member remove "
-                                        + member.member().hexId()
-                                : "start it; it cannot be removed without a quorum, so if it does not start: recover");
+                        "recover");
             }
         }
     }

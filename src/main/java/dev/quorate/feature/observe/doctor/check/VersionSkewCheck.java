@@ -14,12 +14,12 @@ final class VersionSkewCheck implements DoctorCheck {
     public void check(ExaminedCluster cluster, Findings findings) {
         Map<EtcdVersion, List<String>> members = cluster.versions();
         if (members.size() > 1) {
-            findings.note(
+            findings.warning(
                     "members run different versions: "
                             + members.entrySet().stream()
                                     .map(entry -> entry.getKey() + " at " + String.join(", ", entry.getValue()))
                                     .collect(Collectors.joining("; ")),
-                    "finish the upgrade");
+                    "recover");
         }
     }
 }

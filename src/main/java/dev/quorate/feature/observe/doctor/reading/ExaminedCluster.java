@@ -3,11 +3,9 @@ package dev.quorate.feature.observe.doctor.reading;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.session.health.ClusterState;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * What is known about a running cluster, as input for the checks.
@@ -31,13 +29,6 @@ public record ExaminedCluster(
 
     /** Names of the members by the version they run. */
     public Map<EtcdVersion, List<String>> versions() {
-        Map<EtcdVersion, List<String>> versions = new TreeMap<>();
-        for (MemberReadings member : members) {
-            member.status()
-                    .flatMap(status -> EtcdVersion.parse(status.version()))
-                    .ifPresent(version -> versions.computeIfAbsent(version, any -> new ArrayList<>())
-                            .add(member.name()));
-        }
-        return versions;
+        return state.versions();
     }
 }

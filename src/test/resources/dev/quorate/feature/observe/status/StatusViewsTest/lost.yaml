@@ -8,7 +8,11 @@ quorum:
   may_fail: 0
   missing: 2
 verdict: "NO QUORUM: 0 of 3 voting members healthy, 2 needed; nothing can be written"
-next: "restart or repair 1 of etcd2, etcd3; lost members cannot be removed now, because that needs a quorum too"
+next: recover
+diagnosis:
+  condition: no-quorum
+  severity: blocker
+  next: recover
 revision: 9
 advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 18 more: version --cluster"
 members:

@@ -8,7 +8,11 @@ quorum:
   may_fail: 1
   missing: 0
 verdict: "quorum: 3 of 3 voting members healthy, 2 needed; one more may fail"
-next: "free space before etcd refuses writes: space recover"
+next: space recover
+diagnosis:
+  condition: healthy
+  severity: warning
+  next: space recover
 revision: 9
 advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 18 more: version --cluster"
 leader: etcd2

@@ -8,7 +8,11 @@ quorum:
   may_fail: 0
   missing: 1
 verdict: "quorum: the cluster decides, but only 1 of 3 voting members healthy, 2 needed as seen from here"
-next: "name endpoints that can be reached from here: etcd2, etcd3"
+next: space recover
+diagnosis:
+  condition: no-space
+  severity: blocker
+  next: space recover
 revision: 9
 advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 18 more: version --cluster"
 leader: etcd1

@@ -2,6 +2,11 @@ cluster: prod
 quorum:
   present: false
 verdict: "unknown: no endpoint answers"
+next: recover
+diagnosis:
+  condition: unknown
+  severity: blocker
+  next: recover
 endpoints:
   - endpoint: https://10.0.0.1:2379
     role: unreachable

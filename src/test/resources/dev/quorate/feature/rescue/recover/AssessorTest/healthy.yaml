@@ -2,6 +2,10 @@ cluster: prod
 condition: healthy
 reasons: []
 advice: []
+diagnosis:
+  condition: healthy
+  severity: none
+  next: ""
 members:
   - name: etcd1
     condition: serves

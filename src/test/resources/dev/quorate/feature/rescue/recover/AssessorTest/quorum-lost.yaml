@@ -7,10 +7,17 @@ reasons:
 advice:
   - command: recover force-new-cluster prod --without etcd3 --without etcd4 --without etcd5
     effect: "only if the hosts that do not answer are gone for good: continues from etcd2, up to revision 0 or later (at most 15); at least 10 later writes are lost, as revision 25 was seen at 2026-12-18 03:00 UTC"
+    further: false
   - command: ""
     effect: "start 1 of the hosts of etcd3, etcd4, etcd5, then cluster up prod; nothing is lost"
+    further: false
   - command: recover restore 20261218T020000Z.db prod --without etcd3 --without etcd4 --without etcd5
     effect: loses all writes after revision 12, saved 2026-12-18 03:00 UTC
+    further: false
+diagnosis:
+  condition: quorum-lost
+  severity: blocker
+  next: recover force-new-cluster prod --without etcd3 --without etcd4 --without etcd5
 members:
   - name: etcd1
     condition: stopped

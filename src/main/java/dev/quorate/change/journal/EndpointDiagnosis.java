@@ -1,0 +1,41 @@
+package dev.quorate.change.journal;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.session.ConnectionFlags;
+import dev.quorate.session.health.ClusterCondition;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.Diagnosis;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.QuotaUse;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The diagnosis that needs no SSH: from what the endpoints say and what this machine has on record. For {@code status} and the prompt. */
+public record EndpointDiagnosis(RecordWarnings records) {
+
+    /** @param quotas the maximum size of the database at each endpoint, as far as known */
+    public Diagnosis of(ProbeResult result, Map<Endpoint, Long> quotas) {
+        String flags = ConnectionFlags.of(records.sessions());
+        Diagnosis found = Diagnosis.of(result, flags);
+        if (result instanceof ClusterState state && found.condition() != ClusterCondition.SPLIT) {
+            found = QuotaUse.addTo(withFallenRevision(found, state, flags), state, quotas, flags);
+        }
+        Optional<String> unfinished = records.unfinishedRecovery();
+        return unfinished.isPresent()
+                ? found.withRisk(Severity.WARNING, unfinished.get(), Diagnosis.closerCheck(flags))
+                : found;
+    }
+
+    private Diagnosis withFallenRevision(Diagnosis found, ClusterState state, String flags) {
+        return state.leader()
+                .flatMap(MemberState::status)
+                .flatMap(leader -> records.fallenRevision(
+                        leader.header().clusterId(), leader.header().revision()))
+                .map(reason -> found.refinedTo(
+                        ClusterCondition.OLDER_DATA, List.of(reason), List.of(Diagnosis.closerCheck(flags))))
+                .orElse(found);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.quorate.feature.observe.doctor;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.session.ConnectionFlags;
+import dev.quorate.session.health.ClusterCondition;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.DiagnosedCluster;
+import dev.quorate.session.health.Diagnosis;
+import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.MemberQuotas;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.ProbeTimeouts;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The diagnosis that {@code doctor} begins with: that of {@code recover} or, without the hosts, that of {@code status}. The
+ * checks judge the same answers of the members.
+ */
+record FirstDiagnosis(SharedServices shared, DiagnosedCluster.Source recover) {
+
+    /** @throws OperatorException if no member reports the state of the cluster */
+    DiagnosedCluster of(boolean withHosts) throws InterruptedException {
+        EtcdClient client = shared.connections().client();
+        DiagnosedCluster found = withHosts ? recover.diagnose() : withoutHosts(client);
+        Diagnosis diagnosis = found.diagnosis();
+        if (found.state().filter(state -> state.refusal().isEmpty()).isPresent()) {
+            return found;
+        }
+        if (diagnosis.condition() == ClusterCondition.LOCKED_OUT) {
+            ClusterProbe.require(client, timeouts()); // fails with etcd's own words
+        }
+        throw OperatorException.of(
+                ExitCode.BAD_CONNECTION,
+                "no endpoint answers; " + diagnosis.condition().text(),
+                DoctorView.steps(diagnosis));
+    }
+
+    private DiagnosedCluster withoutHosts(EtcdClient client) throws InterruptedException {
+        ProbeResult result = ClusterProbe.look(client, ProbeTimeouts.within(timeouts()));
+        if (!(result instanceof ClusterState state)) {
+            return new DiagnosedCluster(shared.diagnosis().of(result, Map.of()), Optional.empty(), MemberHashes.NONE);
+        }
+        MemberHashes hashes =
+                MemberHashes.of(client, state.members(), timeouts().command());
+        Diagnosis found = shared.diagnosis()
+                .of(state, MemberQuotas.of(client, state, timeouts().command()));
+        if (hashes.differ() && found.severity() != Severity.BLOCKER) {
+            found = Diagnosis.of(ClusterCondition.CORRUPT, ConnectionFlags.of(shared.sessions()));
+        }
+        return new DiagnosedCluster(found, Optional.of(state), hashes);
+    }
+
+    private Timeouts timeouts() {
+        return shared.sessions().current().etcd().timeouts();
+    }
+}
