@@ -87,7 +87,7 @@ _quorate_at() { # what may stand at a place among the command words
         also=(edit)
         ;;
     'kv history')
-        flags=(--limit)
+        flags=(--prefix --limit)
         kinds=('--limit=' '1=live')
         ;;
     'kv diff')

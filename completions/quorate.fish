@@ -65,7 +65,7 @@ function __quorate_at # what may stand at a place among the command words
             set -a __quorate_words history\t'Shows every version of a key that etcd still has' diff\t'Shows how keys differ between two revisions, or a revision and now' revert\t'Brings keys back to what they were at an earlier revision'
             set -a __quorate_also edit
         case 'kv history'
-            set -a __quorate_flags --limit\t'maximum number of versions, the newest'
+            set -a __quorate_flags --prefix\t'list the changes and deletions of all keys that begin with the key' --limit\t'maximum number of versions, the newest'
             set -a __quorate_kinds '--limit=' '1=live'
         case 'kv diff'
             set -a __quorate_flags --rev\t'the revision to compare with now, or two to compare with each other'

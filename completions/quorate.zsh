@@ -87,7 +87,7 @@ _quorate_at() { # what may stand at a place among the command words
         also=(edit)
         ;;
     'kv history')
-        flags=('--limit:maximum number of versions, the newest')
+        flags=('--prefix:list the changes and deletions of all keys that begin with the key' '--limit:maximum number of versions, the newest')
         kinds=('--limit=' '1=live')
         ;;
     'kv diff')

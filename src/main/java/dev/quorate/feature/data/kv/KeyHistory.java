@@ -1,6 +1,5 @@
 package dev.quorate.feature.data.kv;
 
-import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
@@ -23,7 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads every version of a key that etcd still has, including deletions. It uses a watch from the oldest available revision
+ * Reads every version of a key, or every change below a prefix, that etcd still has, including deletions. It uses a watch from the oldest available revision
  * to the newest, because only a watch reports when a key was deleted.
  */
 final class KeyHistory {
@@ -38,26 +37,29 @@ final class KeyHistory {
     private final Deque<WatchEvent> versions = new ArrayDeque<>();
     private long count;
 
-    private KeyHistory(EtcdClient client, Bytes key, int limit, Duration patience) {
+    /** How many keys exist after the events that were read. */
+    private long present;
+
+    private KeyHistory(EtcdClient client, KeyRange range, int limit, Duration patience) {
         this.client = client;
-        this.range = KeyRange.single(key);
+        this.range = range;
         this.limit = limit;
         this.patience = patience;
     }
 
     /**
-     * The newest versions of a key, oldest first.
+     * The newest versions, oldest first.
      *
      * @param count number of versions that etcd still has
      * @param compacted the oldest revision that can be read; 0 if nothing was compacted
      */
-    record Found(List<WatchEvent> versions, long count, long compacted) {
+    record Found(List<WatchEvent> versions, long count, long compacted, boolean ofOneKey) {
 
         /** Notes on what is missing, one sentence each. */
         List<String> remarks() {
             List<String> remarks = new ArrayList<>();
             if (count == 0) {
-                remarks.add("etcd has no version of this key");
+                remarks.add(ofOneKey ? "etcd has no version of this key" : "etcd has no change below this prefix");
             } else if (count > versions.size()) {
                 remarks.add("the newest " + versions.size() + " of " + count + " versions; --limit shows more");
             }
@@ -69,22 +71,28 @@ final class KeyHistory {
     }
 
     /** @param patience how long to wait for each response */
-    static Found of(EtcdClient client, Bytes key, int limit, Duration patience) throws InterruptedException {
-        return new KeyHistory(client, key, limit, patience).find();
+    static Found of(EtcdClient client, KeyRange range, int limit, Duration patience) throws InterruptedException {
+        return new KeyHistory(client, range, limit, patience).find();
     }
 
     private Found find() throws InterruptedException {
-        RangeResponse now = client.keys().range(RangeRequest.of(range).withKeysOnly(true));
+        RangeResponse now = client.keys().range(request().withKeysOnly(true));
         long compacted = follow(1, now);
         if (compacted > 0) {
-            RangeRequest oldest = RangeRequest.of(range).withRevision(compacted);
-            client.keys().range(oldest).keyValues().forEach(kept -> add(put(kept)));
+            RangeResponse oldest = client.keys().range(request().withRevision(compacted));
+            oldest.keyValues().forEach(kept -> add(put(kept)));
+            present = oldest.count();
             if (compacted < now.header().revision()) {
                 long moved = follow(compacted + 1, now);
                 requireUnmoved(moved);
             }
         }
-        return new Found(List.copyOf(versions), count, compacted);
+        return new Found(List.copyOf(versions), count, compacted, range.isSingle());
+    }
+
+    /** The keys below a prefix are only counted: they may be millions, and are not changes. */
+    private RangeRequest request() {
+        return RangeRequest.of(range).withCountOnly(!range.isSingle());
     }
 
     private static WatchEvent put(KeyValue keyValue) {
@@ -107,7 +115,7 @@ final class KeyHistory {
         BlockingQueue<WatchResponse> answers = new LinkedBlockingQueue<>();
         try (Watch watch = client.watches().open(new WatchRequest(range, start, false, false), answers::add)) {
             while (true) {
-                WatchResponse answer = next(answers, watch);
+                WatchResponse answer = next(answers, watch, now);
                 if (answer.canceled()) {
                     return requireCompacted(answer);
                 }
@@ -122,20 +130,27 @@ final class KeyHistory {
         }
     }
 
-    private WatchResponse next(BlockingQueue<WatchResponse> answers, Watch watch) throws InterruptedException {
-        WatchResponse answer = answers.poll(QUIET.toMillis(), TimeUnit.MILLISECONDS);
-        if (answer != null) {
-            return answer;
+    /**
+     * The next events, or the report that there are no more. Older etcd releases give that report before they have sent the
+     * history, and newer ones give none while they read it.
+     */
+    private WatchResponse next(BlockingQueue<WatchResponse> answers, Watch watch, RangeResponse now)
+            throws InterruptedException {
+        for (Duration waited = Duration.ZERO; waited.compareTo(patience) <= 0; ) {
+            WatchResponse answer = answers.poll(QUIET.toMillis(), TimeUnit.MILLISECONDS);
+            if (answer == null) {
+                watch.requestProgress();
+                waited = waited.plus(QUIET);
+            } else if (answer.canceled()
+                    || !answer.events().isEmpty()
+                    || (!answer.created() && present == now.count())) {
+                return answer;
+            }
         }
-        watch.requestProgress();
-        answer = answers.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
-        if (answer == null) {
-            throw OperatorException.of(
-                    ExitCode.BAD_CONNECTION,
-                    "no answer to the watch within " + patience.toSeconds() + " s",
-                    "try again, or give it more time with --command-timeout");
-        }
-        return answer;
+        throw OperatorException.of(
+                ExitCode.BAD_CONNECTION,
+                "no answer to the watch within " + patience.toSeconds() + " s",
+                "try again, or give it more time with --command-timeout");
     }
 
     private static long requireCompacted(WatchResponse answer) {
@@ -148,15 +163,20 @@ final class KeyHistory {
     /** Whether the key's current version has arrived, or etcd has reported that there are no more events. */
     private static boolean isLast(WatchResponse answer, RangeResponse now) {
         if (answer.events().isEmpty()) {
-            return !answer.created();
+            return true;
         }
         long last = answer.events().getLast().keyValue().modRevision();
-        return last > now.header().revision()
-                || now.keyValues().stream().anyMatch(present -> last >= present.modRevision());
+        return last >= now.header().revision()
+                || now.keyValues().stream().anyMatch(current -> last >= current.modRevision());
     }
 
     private void add(WatchEvent version) {
         count++;
+        if (version.type() == WatchEvent.Type.DELETE) {
+            present--;
+        } else if (version.keyValue().version() == 1) {
+            present++;
+        }
         versions.addLast(version);
         if (versions.size() > limit) {
             versions.removeFirst();

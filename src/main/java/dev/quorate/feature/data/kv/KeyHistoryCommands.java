@@ -1,6 +1,7 @@
 package dev.quorate.feature.data.kv;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -28,6 +29,8 @@ public final class KeyHistoryCommands implements CommandGroup {
     private static final Argument<String> KEY = Argument.required("key", ValueTypes.KEY, "the key");
     private static final Argument<List<String>> PREFIX = Argument.oneOrMore(
             "prefix", ValueTypes.KEY, "what the keys begin with; \"\" for all. The second revision may come before it");
+    private static final Flag<Boolean> BELOW =
+            Flag.bool("prefix", "list the changes and deletions of all keys that begin with the key");
     private static final Flag<Long> LIMIT =
             Flag.value("limit", ValueTypes.DECIMAL, 100L, "maximum number of versions, the newest");
     private static final Flag<List<Long>> REVISIONS =
@@ -52,9 +55,10 @@ public final class KeyHistoryCommands implements CommandGroup {
                                 revision is shown from which on there is a history.
 
                                   kv history /app/limit
+                                  kv history /app/ --prefix
                                 """)
                         .arguments(KEY)
-                        .flags(LIMIT)
+                        .flags(BELOW, LIMIT)
                         .runs(this::history),
                 command("kv diff", "Shows how keys differ between two revisions, or a revision and now")
                         .details("""
@@ -76,9 +80,10 @@ public final class KeyHistoryCommands implements CommandGroup {
 
     private void history(Invocation line) throws InterruptedException {
         int limit = Math.toIntExact(Math.clamp(line.get(LIMIT), 1, 100_000));
+        Bytes key = Bytes.of(line.get(KEY));
         KeyHistory.Found found = KeyHistory.of(
                 connections.client(),
-                Bytes.of(line.get(KEY)),
+                line.get(BELOW) ? KeyRange.prefix(key) : KeyRange.single(key),
                 limit,
                 sessions.current().etcd().timeouts().command());
         line.print(new KeyHistoryView(found, line.hex(), line.format() == OutputFormat.AUTO));

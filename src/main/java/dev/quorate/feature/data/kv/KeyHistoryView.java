@@ -8,11 +8,12 @@ import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.view.KeyValueView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The versions of a key, oldest first. They have no times, because etcd does not record any. */
+/** The versions of a key, or the changes below a prefix, oldest first. They have no times, because etcd does not record any. */
 record KeyHistoryView(KeyHistory.Found history, boolean hex, boolean decodes) implements View {
 
     private static final List<String> COLUMNS = List.of("revision", "event", "version", "lease", "value");
@@ -49,7 +50,20 @@ record KeyHistoryView(KeyHistory.Found history, boolean hex, boolean decodes) im
     @Override
     public Table table() {
         return Table.leftAligned(
-                COLUMNS, history.versions().stream().map(this::row).toList());
+                withKey(COLUMNS, "key"),
+                history.versions().stream()
+                        .map(version -> withKey(
+                                row(version),
+                                KeyValueView.keyCell(version.keyValue().key(), hex)))
+                        .toList());
+    }
+
+    private List<String> withKey(List<String> cells, String key) {
+        List<String> all = new ArrayList<>(cells);
+        if (!history.ofOneKey()) {
+            all.add(COLUMNS.indexOf("version"), key);
+        }
+        return all;
     }
 
     private List<String> row(WatchEvent version) {

@@ -51,7 +51,7 @@ class KvViewsTest {
         TXN_NOTHING(new TxnView(new TxnResponse(HEADER, false, List.of()), false)),
         COMPACTION(new CompactionView(HEADER, 8)),
         HISTORY(new KeyHistoryView(
-                new KeyHistory.Found(List.of(put(PLAIN), deleted("foo", 4), put(STRANGE)), 3, 2), false, false)),
+                new KeyHistory.Found(List.of(put(PLAIN), deleted("foo", 4), put(STRANGE)), 3, 2, true), false, false)),
         CHANGES(new KeyChangesView(
                 List.of(
                         new KeyChange(Optional.of(PLAIN), Optional.empty()),
