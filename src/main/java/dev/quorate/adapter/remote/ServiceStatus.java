@@ -1,7 +1,10 @@
 package dev.quorate.adapter.remote;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The status of a service.
@@ -39,6 +42,24 @@ public record ServiceStatus(State state, Optional<Running> process, boolean star
 
     public static ServiceStatus dead() {
         return new ServiceStatus(State.DEAD, Optional.empty(), false);
+    }
+
+    /** The facts in lines of the form {@code NAME=VALUE}. */
+    public static Map<String, String> facts(Stream<String> lines) {
+        return lines.filter(line -> line.contains("="))
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, second) -> second));
+    }
+
+    /** The status of the process that a host reports with {@code MainPID}, {@code Stat}, {@code Age} and {@code Now}; empty if it reports none. */
+    public static Optional<ServiceStatus> ofProcess(Map<String, String> facts) {
+        if (!facts.containsKey("Age")) {
+            return Optional.empty();
+        }
+        Instant since = Instant.ofEpochSecond(Long.parseLong(facts.get("Now"))
+                - Long.parseLong(facts.get("Age").strip()));
+        Running process = new Running(Long.parseLong(facts.get("MainPID")), since);
+        return Optional.of(facts.getOrDefault("Stat", "").startsWith("T") ? paused(process) : running(process));
     }
 
     /** Whether there is a process, paused or not. */

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The services of a host: processes that outlive the console. Over SSH they are systemd units; on the local machine our own
- * supervisor runs them.
+ * The services of a host: processes that outlive the console. Over SSH they are systemd units or {@link StaticPods}; on the
+ * local machine our own supervisor runs them.
  */
 public interface Services {
 

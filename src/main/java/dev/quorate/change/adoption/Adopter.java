@@ -65,6 +65,9 @@ public record Adopter(Function<NodeSpec, Host> hosts) {
                 .mapToObj(index -> new Firewall(
                         hosts.apply(nodes.get(index)), found.get(index).host().firewall()))
                 .toList();
+        if (adoption.spec().service().hasPods()) {
+            return adoption; // the rules of a node serve more than etcd, and the CA stays with kubeadm
+        }
         adoption = new FoundFirewalls(firewalls).addTo(adoption);
         for (String unknown : new FoundCertificates(found).unknown()) {
             adoption = adoption.and(unknown + ": its certificate could not be read; the file has the defaults");

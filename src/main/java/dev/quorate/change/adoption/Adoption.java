@@ -2,6 +2,8 @@ package dev.quorate.change.adoption;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.nodeconfig.ConfigurationChecks;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
@@ -12,6 +14,7 @@ import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.FirewallSpec;
 import dev.quorate.model.spec.MemberSettings;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.model.spec.SshSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,6 +44,7 @@ public record Adoption(ClusterSpec spec, List<String> remarks) {
 
     /** @param members at least one; if they differ, the first one counts and the differences become remarks */
     static Adoption of(String name, List<FoundMember> members, EtcdVersion version, SshSpec ssh) {
+        requireOneKind(members);
         FoundCertificates certificates = new FoundCertificates(members);
         FoundMember first = members.getFirst();
         ClusterSpec spec = new ClusterSpec(
@@ -49,7 +53,7 @@ public record Adoption(ClusterSpec spec, List<String> remarks) {
                 certificates.named(),
                 etcd(first, version),
                 new FoundConfiguration(members).spec(),
-                new FoundService(first.unit(), first.host()).spec(),
+                first.isPod() ? ServiceSpec.STATIC_PODS : new FoundService(first.unit(), first.host()).spec(),
                 certificates.spec(),
                 ssh,
                 FirewallSpec.NONE,
@@ -93,7 +97,23 @@ public record Adoption(ClusterSpec spec, List<String> remarks) {
                 spec, Stream.concat(remarks.stream(), Stream.of(remark)).toList());
     }
 
+    private static void requireOneKind(List<FoundMember> members) {
+        List<String> pods = members.stream()
+                .filter(FoundMember::isPod)
+                .map(found -> found.member().name())
+                .toList();
+        if (!pods.isEmpty() && pods.size() < members.size()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "only some members are static pods: " + String.join(", ", pods),
+                    "a cluster file has one way to run all members; reading and 'snapshot save' work with 'connect'");
+        }
+    }
+
     private static EtcdSpec etcd(FoundMember first, EtcdVersion version) {
+        if (first.isPod()) {
+            return EtcdSpec.DEFAULT.withVersion(version).withSource(new EtcdSpec.Source.Present());
+        }
         Path program = Path.of(first.unit().parsed().command().getFirst());
         Path directory = program.isAbsolute() ? program.getParent() : EtcdSpec.DEFAULT.directory();
         List<FoundHost.Program> programs = first.host().programs();
@@ -135,6 +155,9 @@ public record Adoption(ClusterSpec spec, List<String> remarks) {
     private static void faults(FoundMember found, List<String> remarks) {
         String name = found.member().name();
         found.found().faults().forEach(fault -> remarks.add(name + ": " + fault));
+        if (found.isPod()) {
+            return; // the rest is how kubeadm sets up every member
+        }
         if (found.unit().user().equals("root")) {
             remarks.add(name + ": etcd runs as root, so a bug in etcd affects the whole host");
         }

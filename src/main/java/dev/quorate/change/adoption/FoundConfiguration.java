@@ -77,7 +77,9 @@ record FoundConfiguration(List<FoundMember> members) {
         return new Ports(
                 port(Setting.LISTEN_CLIENT_URLS).orElse(Ports.DEFAULT.client()),
                 port(Setting.LISTEN_PEER_URLS).orElse(Ports.DEFAULT.peer()),
-                port(Setting.LISTEN_METRICS_URLS));
+                first().isPod()
+                        ? OptionalInt.empty()
+                        : port(Setting.LISTEN_METRICS_URLS)); // kubeadm's is for its probes
     }
 
     private OptionalInt port(Setting setting) {

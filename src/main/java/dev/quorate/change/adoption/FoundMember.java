@@ -3,6 +3,7 @@ package dev.quorate.change.adoption;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.model.nodeconfig.FoundSettings;
+import dev.quorate.model.nodeconfig.Keeper;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.PortSettings;
@@ -29,6 +30,10 @@ record FoundMember(
 
     FoundMember {
         certificates = Map.copyOf(certificates);
+    }
+
+    boolean isPod() {
+        return found.keeper().equals(Optional.of(Keeper.KUBELET));
     }
 
     Optional<String> setting(Setting setting) {

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The unit that starts a member.
+ * The unit that starts a member. That of a static pod has no text.
  *
  * @param name without {@code .service}
  * @param file the unit file itself, not its drop-ins
@@ -35,6 +35,11 @@ record FoundUnit(String name, Path file, String text) {
 
     UnitFile parsed() {
         return UnitFile.parse(text);
+    }
+
+    /** The program that it starts, if any. */
+    Optional<Path> program() {
+        return parsed().command().stream().findFirst().map(Path::of);
     }
 
     /** The user it runs as. */

@@ -3,6 +3,7 @@ package dev.quorate.change.adoption;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -10,6 +11,7 @@ import dev.quorate.change.node.HostSettings;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.SshSpec;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,7 +39,7 @@ import java.util.stream.Stream;
 public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit, SshSpec ssh) {
     private static final int AT_ONCE = 16;
 
-    private record Installed(FoundMember member, EtcdVersion version, Optional<DataDirectory> data) {}
+    private record Installed(NodeSpec reached, FoundMember member, EtcdVersion version, Optional<DataDirectory> data) {}
 
     /** The hosts at {@code addresses}, named after them because their members are not known yet. */
     public static List<NodeSpec> unnamed(List<String> addresses) {
@@ -52,17 +55,61 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         List<NodeSpec> given = unnamed(addresses);
         SshSpec login = given.getFirst().ssh();
         List<Installed> found = new ArrayList<>(inspect(given, failures));
+        Set<String> tried = given.stream().map(NodeSpec::address).collect(Collectors.toCollection(HashSet::new));
+        Function<Stream<String>, List<NodeSpec>> untried = more -> more.filter(tried::add)
+                .map(address -> NodeSpec.of(address, address).withSsh(login))
+                .toList();
         if (found.isEmpty()) {
-            throw failures.values().iterator().next();
+            OperatorException first = failures.values().iterator().next();
+            found.addAll(inspect(untried.apply(listedWithoutManifest(given, failures)), failures));
+            if (found.isEmpty()) {
+                throw first;
+            }
         }
-        found.addAll(inspect(
-                missing(found).stream()
-                        .map(NodeSpec::address)
-                        .filter(address ->
-                                given.stream().noneMatch(host -> host.address().equals(address)))
-                        .map(address -> HostSettings.unnamed(address).withSsh(login))
-                        .toList(),
-                failures));
+        found.addAll(formerPeers(found, untried));
+        List<NodeSpec> next;
+        do {
+            next = untried.apply(missing(found).stream().map(NodeSpec::address));
+            found.addAll(inspect(next, failures));
+        } while (!next.isEmpty());
+        return adoption(name, found, login, failures);
+    }
+
+    /** The members in the data of nodes that have lost their manifests. */
+    private Stream<String> listedWithoutManifest(List<NodeSpec> given, Map<String, OperatorException> failures)
+            throws InterruptedException {
+        List<DataDirectory> data = new ArrayList<>();
+        for (NodeSpec node : given) {
+            Host host = hosts.apply(node);
+            if (Objects.requireNonNull(failures.get(node.address())).failure().exitCode() == ExitCode.INVALID_INPUT
+                    && host.files().stat(StaticPods.FOLDER).isPresent()) {
+                DataDirectories.on(host)
+                        .read(ConfigurationSpec.DEFAULT.dataDirectory())
+                        .ifPresent(data::add);
+            }
+        }
+        return Adopter.nodes(listed(data.stream()).findFirst().orElse(List.of()), Map.of()).stream()
+                .map(NodeSpec::address);
+    }
+
+    /** The members that a pod knows nothing of, because it has lost its data, but that still have it in their own. */
+    private List<Installed> formerPeers(List<Installed> found, Function<Stream<String>, List<NodeSpec>> untried)
+            throws InterruptedException {
+        FoundMember only = found.getFirst().member();
+        if (found.size() > 1 || !only.isPod() || !missing(found).isEmpty()) {
+            return List.of();
+        }
+        List<String> callers = new PodInspector(hosts.apply(found.getFirst().reached())).callers(only);
+        return inspect(untried.apply(callers.stream()), Collections.synchronizedMap(new TreeMap<>())).stream()
+                .filter(other -> listed(other.data().stream())
+                        .flatMap(List::stream)
+                        .anyMatch(member -> member.name().equals(only.member().name())))
+                .toList();
+    }
+
+    private Adoption adoption(
+            String name, List<Installed> found, SshSpec login, Map<String, OperatorException> failures) {
+
         Map<String, FoundMember> members = new TreeMap<>();
         found.forEach(each -> members.putIfAbsent(each.member().member().name(), each.member()));
         EtcdVersion oldest = found.stream()
@@ -104,7 +151,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 .withSsh(node.ssh());
         FoundMember member =
                 new FoundMember(named, found.unit(), found.found(), found.certificates(), found.host()).placed();
-        return new Installed(member, version, data(host, member));
+        return new Installed(node, member, version, data(host, member));
     }
 
     private static Optional<DataDirectory> data(Host host, FoundMember member) throws InterruptedException {
@@ -115,26 +162,35 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
 
     /** The members of the cluster whose hosts have not been inspected. */
     private static List<NodeSpec> missing(List<Installed> found) {
-        List<Member> listed = found.stream()
-                .flatMap(each -> each.data().stream())
-                .sorted(DataDirectory.BEST_FIRST)
-                .flatMap(data -> data.database().stream())
-                .map(database -> database.cluster().members().stream()
-                        .filter(Member::started)
-                        .toList())
+        boolean pods = found.getFirst().member().isPod();
+        // A pod that is alone may have begun again without its data.
+        List<Member> listed = listed(found.stream().flatMap(each -> each.data().stream()))
+                .filter(members -> !pods || members.size() > 1 || found.size() == 1)
                 .findFirst()
                 .orElse(List.of());
         Set<String> names = found.stream()
                 .map(each -> each.member().member().name())
                 .collect(Collectors.toCollection(HashSet::new));
-        return Adopter.nodes(listed.isEmpty() ? configured(found.getFirst().member()) : listed, Map.of()).stream()
+        return Adopter.nodes(listed.isEmpty() ? configured(found) : listed, Map.of()).stream()
                 .filter(node -> names.add(node.name()))
                 .toList();
     }
 
-    /** The members in {@code initial-cluster}, which may be out of date. */
-    private static List<Member> configured(FoundMember member) {
-        return member.list(Setting.INITIAL_CLUSTER).stream()
+    /** The member lists in {@code data}, that of the most complete first. */
+    private static Stream<List<Member>> listed(Stream<DataDirectory> data) {
+        return data.sorted(DataDirectory.BEST_FIRST)
+                .flatMap(each -> each.database().stream())
+                .map(database -> database.cluster().members().stream()
+                        .filter(Member::started)
+                        .toList());
+    }
+
+    /** The members in {@code initial-cluster}, which may be out of date. A pod has only those that joined before it. */
+    private static List<Member> configured(List<Installed> found) {
+        return found.stream()
+                .map(Installed::member)
+                .limit(found.getFirst().member().isPod() ? found.size() : 1)
+                .flatMap(member -> member.list(Setting.INITIAL_CLUSTER).stream())
                 .map(entry -> entry.split("=", 2))
                 .filter(parts -> parts.length == 2)
                 .map(parts -> new Member(0, parts[0], List.of(parts[1]), List.of(), false))

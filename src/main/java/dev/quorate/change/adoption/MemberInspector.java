@@ -7,6 +7,7 @@ import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.binary.EtcdProgram;
+import dev.quorate.change.step.host.OtherEtcd;
 import dev.quorate.model.nodeconfig.ConfigurationReader;
 import dev.quorate.model.nodeconfig.FoundSettings;
 import dev.quorate.model.nodeconfig.Keeper;
@@ -15,6 +16,7 @@ import dev.quorate.model.nodeconfig.UnitFile;
 import dev.quorate.model.nodeconfig.UnitName;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.model.spec.file.FileText;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -30,7 +32,8 @@ final class MemberInspector {
     private static final List<Setting> CERTIFICATES =
             List.of(Setting.CERT_FILE, Setting.PEER_CERT_FILE, Setting.TRUSTED_CA_FILE, Setting.PEER_TRUSTED_CA_FILE);
 
-    private static final Path STATIC_POD = Path.of("/etc/kubernetes/manifests/etcd.yaml");
+    private static final List<Path> MANIFESTS =
+            List.of(ServiceSpec.STATIC_PODS.file(), Path.of("/etc/kubernetes/etcd.yaml.stopped"));
 
     private final Host host;
     private final EtcdVersion version;
@@ -43,24 +46,42 @@ final class MemberInspector {
 
     /** @param unit the unit that starts etcd; searched for if empty */
     FoundMember at(NodeSpec member, Optional<String> unit) throws InterruptedException {
-        FoundUnit found = unit(unit.isPresent() ? unit.get() : runningUnit());
-        FoundSettings settings = settings(found);
+        Optional<FoundUnit> found = starter(unit);
+        if (found.isEmpty()) {
+            return pod(member);
+        }
+        FoundSettings settings = settings(found.get());
         settings.keeper().ifPresent(keeper -> {
             throw kept(keeper);
         });
-        return new FoundMember(member, found, settings, certificates(settings), surroundings(found, settings));
+        return new FoundMember(
+                member, found.get(), settings, certificates(settings), surroundings(found.get(), settings));
     }
 
-    /** Asks the program of a unit for its version, which is needed to read its settings. */
+    private FoundMember pod(NodeSpec member) throws InterruptedException {
+        FoundSettings settings = new PodInspector(host).manifest().content().settings(version);
+        FoundUnit none = new FoundUnit(ServiceSpec.STATIC_PODS.name(), ServiceSpec.STATIC_PODS.file(), "");
+        return new FoundMember(member, none, settings, certificates(settings), surroundings(none, settings));
+    }
+
+    /** Asks the program of a unit, or the image of a pod, for its version, which is needed to read its settings. */
     static EtcdVersion version(Host host, Optional<String> unit) throws InterruptedException {
-        MemberInspector look = new MemberInspector(host, EtcdSpec.DEFAULT.version());
-        FoundUnit found = look.unit(unit.isPresent() ? unit.get() : look.runningUnit());
-        Path program = Path.of(found.parsed().command().getFirst());
-        return EtcdProgram.versionAt(host, program)
-                .orElseThrow(() -> OperatorException.of(
-                        ExitCode.INVALID_INPUT,
-                        "%s on %s is not an etcd that runs".formatted(program, host.name()),
-                        "name the unit that starts etcd: --unit NAME"));
+        Optional<FoundUnit> found = new MemberInspector(host, EtcdSpec.DEFAULT.version()).starter(unit);
+        if (found.isEmpty()) {
+            return new PodInspector(host).version();
+        }
+        Optional<Path> program = found.get().program();
+        Optional<EtcdVersion> version =
+                program.isEmpty() ? Optional.empty() : EtcdProgram.versionAt(host, program.get());
+        if (version.isEmpty()) {
+            new PodInspector(host).refuseOthers();
+        }
+        return version.orElseThrow(() -> OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                "%s on %s is not an etcd that runs"
+                        .formatted(
+                                program.map(Path::toString).orElse(found.get().name()), host.name()),
+                "name the unit that starts etcd: --unit NAME"));
     }
 
     /** The effective settings of the etcd that {@code unit} starts. */
@@ -76,8 +97,7 @@ final class MemberInspector {
                 .flatMap(setting -> settings.settings().path(setting).stream())
                 .distinct()
                 .toList();
-        Path program = Path.of(unit.parsed().command().getFirst());
-        Path directory = program.getParent() == null ? Path.of("/usr/bin") : program.getParent();
+        Path directory = unit.program().map(Path::getParent).orElse(Path.of("/usr/bin"));
         return FoundHost.look(host, unit.user(), directory, keys);
     }
 
@@ -86,27 +106,26 @@ final class MemberInspector {
                 ExitCode.INVALID_INPUT,
                 "the etcd on %s is %s: %s runs it, so quorate does not manage it"
                         .formatted(host.name(), keeper.kind(), keeper.word()),
-                "connect to its endpoints and use all that needs no hosts");
+                keeper == Keeper.SUPERVISORD
+                        ? "connect to its endpoints and use all that needs no hosts"
+                        : OtherEtcd.Owner.CONTAINER.advice());
     }
 
-    private OperatorException noUnit() throws InterruptedException {
-        return host.files().stat(STATIC_POD).isPresent()
-                ? kept(Keeper.KUBELET)
-                : OperatorException.of(
-                        ExitCode.INVALID_INPUT,
-                        "no unit on " + host.name() + " is called etcd",
-                        "name the unit that starts it: --unit NAME");
-    }
-
-    private String runningUnit() throws InterruptedException {
+    /** Empty if no unit starts etcd itself. A unit that is down next to a manifest is left from a package. */
+    private Optional<FoundUnit> starter(Optional<String> named) throws InterruptedException {
+        if (named.isPresent()) {
+            return PodInspector.isKubelet(named.get()) ? Optional.empty() : Optional.of(unit(named.get()));
+        }
         // systemd has not loaded a unit that is stopped and disabled
         for (String listing : List.of("list-units", "list-unit-files")) {
             Optional<String> unit = firstOf(listing);
             if (unit.isPresent()) {
-                return unit.get();
+                boolean left = !host.files().stats(MANIFESTS).isEmpty()
+                        && !host.services().status(unit.get()).alive();
+                return left ? Optional.empty() : Optional.of(unit(unit.get()));
             }
         }
-        throw noUnit();
+        return Optional.empty();
     }
 
     /** The status is not checked: list-unit-files fails if nothing matches. */

@@ -10,6 +10,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
@@ -105,6 +106,17 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterHo
                     "configuration.tls.clients and configuration.tls.peers of %s cannot be changed one member at a time"
                             .formatted(spec.name()),
                     onlyWithOutage());
+        }
+    }
+
+    /** @throws OperatorException if the members are static pods and were not adopted here: a plan would create them, with a CA of its own */
+    public void requireAdoptedPods() {
+        if (spec.service().hasPods() && (!home.isAdopted() || isNew())) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the members of %s are static pods, which only kubeadm creates".formatted(spec.name()),
+                    "run 'kubeadm init' on a new node; for a cluster that exists, run '%s'"
+                            .formatted(KubeadmJob.adoptAgain(spec)));
         }
     }
 

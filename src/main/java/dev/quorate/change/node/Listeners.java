@@ -52,23 +52,43 @@ public final class Listeners {
     private final Host host;
     private final List<Listener> listeners;
 
-    private Listeners(Host host, List<Listener> listeners) {
+    /** The other ends of connections, each with the port on this host. */
+    private final List<Listener> callers;
+
+    private Listeners(Host host, List<Listener> listeners, List<Listener> callers) {
+        this.callers = callers;
         this.host = host;
         this.listeners = listeners;
     }
 
     public static Listeners of(Host host) throws InterruptedException {
         List<Listener> listeners = new ArrayList<>();
+        List<Listener> callers = new ArrayList<>();
         for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
             Optional<PresentFile> found = host.files().present(Path.of(table));
             found.ifPresent(file -> new String(file.content(), StandardCharsets.US_ASCII)
                     .lines()
                     .skip(1)
                     .map(line -> line.strip().split("\\s+"))
-                    .filter(fields -> fields[3].equals(LISTENING))
-                    .forEach(fields -> listeners.add(parse(fields[1], fields[INODE]))));
+                    .forEach(fields -> {
+                        Listener local = parse(fields[1], fields[INODE]);
+                        if (fields[3].equals(LISTENING)) {
+                            listeners.add(local);
+                        } else {
+                            callers.add(new Listener(parse(fields[2], "").address(), local.port(), ""));
+                        }
+                    }));
         }
-        return new Listeners(host, listeners);
+        return new Listeners(host, listeners, callers);
+    }
+
+    /** The addresses of other hosts that are connected to {@code port}, or were a moment ago. */
+    public List<String> callers(int port) {
+        return callers.stream()
+                .filter(caller -> caller.port() == port && !caller.address().isLoopbackAddress())
+                .map(caller -> caller.address().getHostAddress())
+                .distinct()
+                .toList();
     }
 
     /** Whether a process already listens on the address and port of {@code url}, which must have both. */

@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.FileAccess.Owner;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.change.binary.InstalledEtcd;
 import dev.quorate.format.datadir.DataDirectories;
@@ -101,6 +102,11 @@ public record Node(
     /** Whether its service is a unit of systemd, not a process of this machine. */
     public boolean hasUnit() {
         return service.endsWith(".service");
+    }
+
+    /** Whether its service is a static pod. */
+    public boolean isPod() {
+        return StaticPods.isPod(service);
     }
 
     public NodeSettings settings() {

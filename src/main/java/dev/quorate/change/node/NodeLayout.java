@@ -4,8 +4,6 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileAccess.Owner;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.change.binary.InstalledEtcd;
-import dev.quorate.change.node.HostNeeds.Neighbour;
-import dev.quorate.change.node.HostNeeds.Room;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.RenderedFile;
@@ -17,9 +15,7 @@ import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterCertificates.Pair;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.ConfigurationSpec;
-import dev.quorate.model.spec.ConfigurationSpec.By;
 import dev.quorate.model.spec.ConfigurationSpec.Form;
-import dev.quorate.model.spec.FirewallSpec;
 import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.MemberUrls;
@@ -59,11 +55,6 @@ public record NodeLayout(
 
     /** etcd allocates 64 MB for each file of its write-ahead log, and prepares the next one in advance. */
     public static final int MEGABYTES_OF_DATA = 256;
-
-    private static final int MEGABYTES_OF_PROGRAMS = 100;
-
-    /** For a few small files. */
-    private static final int MEGABYTES_OF_SETTINGS = 1;
 
     private static final int GROUP_READS = 0640;
 
@@ -192,7 +183,7 @@ public record NodeLayout(
 
     /** Files that would configure the same etcd service in another form. */
     public OtherForms otherForms(String mark) {
-        if (!spec.service().name().equals("etcd") || !spec.service().onHosts()) {
+        if (!spec.service().name().equals("etcd") || !spec.service().hasUnits()) {
             return OtherForms.NONE;
         }
         return new OtherForms(
@@ -315,7 +306,9 @@ public record NodeLayout(
     private NodeDirectory directory(Path path) {
         boolean own = path.startsWith(spec.certificates().directory())
                 || belowRoot(path).toString().contains("etcd");
-        return own ? NodeDirectory.own(path, access(FileAccess.PROGRAM)) : NodeDirectory.shared(path);
+        return own && !spec.service().hasPods()
+                ? NodeDirectory.own(path, access(FileAccess.PROGRAM))
+                : NodeDirectory.shared(path);
     }
 
     /** {@code path} as seen from the root of the host. */
@@ -364,35 +357,6 @@ public record NodeLayout(
     }
 
     public HostNeeds needs() {
-        List<Room> room = new ArrayList<>();
-        node().stateDirectories().forEach(directory -> room.add(new Room(directory, MEGABYTES_OF_DATA, false)));
-        room.addAll(List.of(
-                new Room(spec.etcd().directory(), MEGABYTES_OF_PROGRAMS, true),
-                new Room(spec.certificates().directory(), MEGABYTES_OF_SETTINGS, false),
-                new Room(spec.service().file().resolveSibling(""), MEGABYTES_OF_SETTINGS, false)));
-        if (!spec.service().onHosts()) {
-            return new HostNeeds(false, room, List.of(), Optional.empty(), Optional.empty(), spec.token());
-        }
-        return new HostNeeds(
-                true,
-                room,
-                spec.members().stream().map(this::neighbour).toList(),
-                Optional.empty(),
-                Optional.of(spec.service().account()),
-                spec.token());
-    }
-
-    private Neighbour neighbour(NodeSpec other) {
-        ConfigurationSpec.Advertising advertising = configuration().advertising();
-        boolean named = Stream.of(advertising.clients(), advertising.peers(), advertising.initialCluster())
-                .anyMatch(By.NAME::equals);
-        List<Integer> ports = List.of(
-                configuration().ports().client(), configuration().ports().peer());
-        boolean reached = !other.equals(member) && spec.firewall().kind() == FirewallSpec.Kind.NONE;
-        return new Neighbour(
-                other.name(),
-                named ? List.of(other.dnsName()) : List.of(),
-                other.address(),
-                reached ? ports : List.of());
+        return new MemberNeeds(spec, member).of(node());
     }
 }

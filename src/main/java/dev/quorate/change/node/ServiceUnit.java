@@ -32,7 +32,11 @@ public record ServiceUnit(ServiceSpec service, Optional<Path> environmentFile, L
     }
 
     public RenderedFile rendered() {
-        return service.onHosts() ? unit() : new StartScript(service, environmentFile, command).rendered();
+        return switch (service.manager()) {
+            case SYSTEMD -> unit();
+            case PROCESS -> new StartScript(service, environmentFile, command).rendered();
+            case STATIC_POD -> throw new IllegalStateException("a manifest is edited, never rendered");
+        };
     }
 
     /** A unit with {@code Type=notify}: it counts as started only when the member has joined a cluster. */

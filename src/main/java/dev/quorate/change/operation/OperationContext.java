@@ -176,11 +176,11 @@ public record OperationContext(
     }
 
     /**
-     * Whether the hosts keep the certificates they have. This is so if they need none, and in an adopted cluster for which no certificate was issued
+     * Whether the hosts keep the certificates they have. This is so if they need none or have kubeadm's, and in an adopted cluster for which no certificate was issued
      * here, unless a member that is new, renamed or has a new address needs one and there is a CA to sign it.
      */
     public boolean keepsCertificates() {
-        if (!spec().tls().needsCertificates()) {
+        if (!spec().tls().needsCertificates() || spec().service().hasPods()) {
             return true;
         }
         if (!home().isAdopted() || AppliedFile.isWithoutCertificates(home())) {

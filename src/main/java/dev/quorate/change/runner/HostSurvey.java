@@ -5,6 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.step.host.CheckManifest;
 import dev.quorate.change.step.host.CheckOtherEtcd;
 import dev.quorate.change.step.host.ReachHost;
 import dev.quorate.kernel.plan.Obstacles;
@@ -63,6 +64,7 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
                 new HostSurvey(of(specs(members), all), stages, outcomes).without(operation::succeedsWithout);
         stages.forEach(stage -> new Telling(listener).stageFinished(stage, needed.outcomes(), Duration.ZERO));
         return needed.with(runner, listener, CheckOtherEtcd::of, "look for another etcd")
+                .with(runner, listener, CheckManifest::of, "check manifests")
                 .with(runner, listener, layout -> operation.check(layout, unreachable), "check hosts");
     }
 

@@ -178,6 +178,7 @@ public final class OperationRunner {
         try (Hosts open = hosts.open(cluster.spec());
                 KeptClients clients = KeptClients.forDryRun(tools.clients())) {
             Function<NodeSpec, Host> readOnly = member -> new ReadOnlyHost(open.of(member));
+            cluster.requireAdoptedPods();
             List<NodeLayout> members = cluster.layouts(readOnly);
             PlanRunner runner = new PlanRunner(tools.clock(), HOSTS_AT_ONCE);
             HostSurvey reached = HostSurvey.reach(runner, cluster, operation, members, PlanListener.NONE);
@@ -211,6 +212,7 @@ public final class OperationRunner {
         try (Hosts open = hosts.open(cluster.spec());
                 KeptClients clients = new KeptClients(tools.clients());
                 ChangeLock lock = new ChangeLock(cluster.spec().name())) {
+            cluster.requireAdoptedPods();
             PlanAudit audit = auditor.plan(cluster.spec().name());
             Function<NodeSpec, Host> audited = member -> audit.audited(open.of(member));
             PlanRunner runner = new PlanRunner(tools.clock(), HOSTS_AT_ONCE);

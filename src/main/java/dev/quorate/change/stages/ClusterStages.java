@@ -149,7 +149,7 @@ public final class ClusterStages {
         return Stage.parallel(
                         reached,
                         layout -> new CreateUser(layout.host(), spec.service().account()))
-                .onlyIf(spec.service().onHosts());
+                .onlyIf(spec.service().hasUnits());
     }
 
     /** Adds the users in the cluster file's profile to the group that may read the client key. */

@@ -11,7 +11,6 @@ import dev.quorate.change.step.member.AddMember;
 import dev.quorate.change.step.member.PromoteMember;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.change.step.member.WriteNodeConfig;
-import dev.quorate.change.step.member.WriteUnit;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -47,9 +46,9 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
                         known -> new WriteNodeConfig(
                                 known.node(), known.configurationFile(), known.otherForms(context.timestamp())))),
                 Stage.of(deferred(
-                        "write unit",
+                        MemberSteps.writeUnit(layout, false).title(),
                         List.of(layout.spec().service().file()),
-                        known -> new WriteUnit(known.host(), known.unit(), known.joined()))),
+                        known -> MemberSteps.writeUnit(known, false))),
                 Stage.of(StartMember.withNewData(layout.node())),
                 Stage.of(new PromoteMember(
                         newcomer, cluster.with(context.tools().patience(OperationTools.TO_CATCH_UP)))));

@@ -14,6 +14,7 @@ import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.PrepareDirectories;
+import dev.quorate.change.step.member.EditManifest;
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.MoveData;
 import dev.quorate.change.step.member.RestartMember;
@@ -59,8 +60,11 @@ public record MemberSteps(
         return new WriteNodeConfig(layout.node(), layout.configurationFile(), layout.otherForms(mark), meaning);
     }
 
-    /** Writes the unit, or the start script of a process of this machine. See {@link #of}. */
+    /** Writes the unit, the start script of a process of this machine, or the flags of a pod. See {@link #of}. */
     public static Step writeUnit(NodeLayout layout, boolean adopted) {
+        if (layout.spec().service().hasPods()) {
+            return new EditManifest(layout);
+        }
         ContentComparison meaning = adopted ? new FoundContent(layout)::ofUnit : ContentComparison.LITERAL;
         return new WriteUnit(layout.host(), layout.unit(), layout.joined(), meaning);
     }

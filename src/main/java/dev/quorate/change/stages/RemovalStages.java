@@ -20,6 +20,7 @@ import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.FirewallSpec;
+import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.model.spec.ProfileSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,9 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
 
     public RemovalStages {
         leaving = List.copyOf(leaving);
+        if (!leaving.isEmpty()) {
+            KubeadmJob.REMOVE.refuseFor(cluster.spec());
+        }
     }
 
     /** For the end of a whole cluster, or for hosts whose members have left it long ago. */

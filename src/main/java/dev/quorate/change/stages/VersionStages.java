@@ -15,6 +15,7 @@ import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.EtcdSpec;
+import dev.quorate.model.spec.KubeadmJob;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class VersionStages {
      *     moves members, which {@link ClusterUp} does
      */
     public VersionStages(OperationContext cluster, RestartRules rules) {
+        KubeadmJob.CHANGE_VERSION.refuseFor(cluster.spec());
         cluster.cluster().requireSameTls();
         this.cluster = cluster;
         this.rules = rules;

@@ -1,5 +1,6 @@
 package dev.quorate.model.spec;
 
+import dev.quorate.adapter.remote.StaticPods;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.OptionalInt;
  *
  * @param manager what starts members and keeps them running; most other settings apply only to systemd
  * @param name the name of the unit, without {@code .service}
- * @param file the unit file on the host; for processes, the start script
+ * @param file the unit file on the host; for processes, the start script; for pods, the manifest
  * @param documentation URIs for {@code Documentation=}
  * @param after units for {@code After=}
  * @param openFiles {@code LimitNOFILE=}; systemd's default if empty
@@ -36,7 +37,10 @@ public record ServiceSpec(
          * The console itself: members are processes on this machine and belong to the user who runs the console. Each member
          * has its own directory, which stands for the root of its host.
          */
-        PROCESS
+        PROCESS,
+
+        /** The kubelet of each host, from the manifest that kubeadm has written. */
+        STATIC_POD
     }
 
     /**
@@ -87,14 +91,35 @@ public record ServiceSpec(
             List.of(),
             OptionalInt.empty());
 
+    /** Members as kubeadm's static pods. */
+    public static final ServiceSpec STATIC_PODS = new ServiceSpec(
+            Manager.STATIC_POD,
+            DEFAULT.name,
+            StaticPods.FOLDER.resolve(DEFAULT.name + StaticPods.SUFFIX),
+            DEFAULT.description,
+            List.of(),
+            new Account("root", "root", Optional.empty(), Account.DEFAULT.shell()),
+            Restart.DEFAULT,
+            List.of(),
+            OptionalInt.empty());
+
     public ServiceSpec {
         documentation = List.copyOf(documentation);
         after = List.copyOf(after);
     }
 
-    /** Whether members run on hosts under systemd, rather than as processes on this machine. */
+    /** Whether members run on hosts, rather than as processes on this machine. */
     public boolean onHosts() {
+        return manager != Manager.PROCESS;
+    }
+
+    public boolean hasUnits() {
         return manager == Manager.SYSTEMD;
+    }
+
+    /** Whether members are static pods. Then their programs, certificates and nodes belong to kubeadm. */
+    public boolean hasPods() {
+        return manager == Manager.STATIC_POD;
     }
 
     /** The folder for drop-ins with which an administrator extends the unit (systemd.unit(5)). */
@@ -104,12 +129,16 @@ public record ServiceSpec(
 
     /** The files that define how a member is started. If one of them changes, the member needs a restart. */
     public List<Path> startedFrom() {
-        return onHosts() ? List.of(file, additions()) : List.of(file);
+        return hasUnits() ? List.of(file, additions()) : List.of(file);
     }
 
-    /** The name of the unit, such as {@code etcd.service}; without the suffix if systemd does not run the members. */
+    /** The name by which a host knows the service: {@code etcd.service}, {@code etcd.yaml} for a pod, {@code etcd} for a process. */
     public String unit() {
-        return onHosts() ? name + ".service" : name;
+        return switch (manager) {
+            case SYSTEMD -> name + ".service";
+            case STATIC_POD -> name + StaticPods.SUFFIX;
+            case PROCESS -> name;
+        };
     }
 
     ServiceSpec below(Path root) {

@@ -134,20 +134,20 @@ class AdopterTest {
     }
 
     @Test
-    void doesNotAdoptWhatDockerOrKubeletRuns() {
+    void doesNotAdoptWhatDockerOrK3sRuns() {
         FakeHost docker =
                 host("a", "[Service]\nExecStart=/usr/bin/docker run -e ETCD_NAME=a reg/etcd:v3 /usr/local/bin/etcd\n");
-        FakeHost kubelet = host("b", "");
-        kubelet.answering(LIST, "").answeringBeginning("systemctl list-unit-files", "");
-        kubelet.withFile(Path.of("/etc/kubernetes/manifests/etcd.yaml"), "kind: Pod\n", FileAccess.of(0600));
+        FakeHost k3s = new FakeHost("b")
+                .answeringBeginning("systemctl list-unit", "")
+                .answeringBeginning("sh -c", "found k3s sure /var/lib/rancher/k3s/server/db/etcd/config\n");
 
         assertThatThrownBy(() -> new MemberInspector(docker, EtcdSpec.DEFAULT.version())
                         .at(NodeSpec.of("a", "10.0.0.1"), Optional.of("etcd")))
                 .hasMessage("the etcd on a is a container of docker: docker runs it, so quorate does not manage it");
-        assertThatThrownBy(() -> new MemberInspector(kubelet, EtcdSpec.DEFAULT.version())
+        assertThatThrownBy(() -> new MemberInspector(k3s, EtcdSpec.DEFAULT.version())
                         .at(NodeSpec.of("b", "10.0.0.2"), Optional.empty()))
-                .hasMessage("the etcd on b is a static pod, as kubeadm makes them: kubelet runs it, so quorate does not"
-                        + " manage it");
+                .hasMessage(
+                        "k3s runs the etcd on b (see /var/lib/rancher/k3s/server/db/etcd/config), so quorate does not manage it");
     }
 
     @Test
@@ -218,7 +218,9 @@ class AdopterTest {
                         new Adopter.Request("x", new EtcdVersion(3, 5, 16), Optional.empty(), SshSpec.UNSET));
         assertThat(adoption.spec().service().name()).isEqualTo("etcd");
 
-        host.answering(LIST, "\n").answeringBeginning("systemctl list-unit-files", "");
+        host.answering(LIST, "\n")
+                .answeringBeginning("systemctl list-unit-files", "")
+                .answeringBeginning("sh -c", "");
         assertThatThrownBy(() -> new Adopter(node -> host)
                         .adopt(
                                 List.of(NodeSpec.of("a", "10.0.0.1")),

@@ -84,7 +84,7 @@ final class SshHost implements Host {
 
     @Override
     public Services services() {
-        return new SystemdServices(this);
+        return new UnitsAndPods(this);
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.ServiceStatus;
-import dev.quorate.adapter.remote.ServiceStatus.Running;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.adapter.remote.ShellCommand;
@@ -11,12 +10,10 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * systemd units. Starting does not wait until a unit of {@code Type=notify} is ready: an etcd member is ready only when there
@@ -43,25 +40,12 @@ final class SystemdServices implements Services {
 
     @Override
     public ServiceStatus status(String service) throws InterruptedException {
-        Map<String, String> facts = host.run(LOOK.reads(service))
-                .orThrow()
-                .text()
-                .lines()
-                .filter(line -> line.contains("="))
-                .map(line -> line.split("=", 2))
-                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, second) -> second));
-        return status(facts);
+        Map<String, String> facts = ServiceStatus.facts(
+                host.run(LOOK.reads(service)).orThrow().text().lines());
+        return ServiceStatus.ofProcess(facts).orElseGet(() -> withoutProcess(facts));
     }
 
-    private static ServiceStatus status(Map<String, String> facts) {
-        if (facts.containsKey("Age")) {
-            Instant since = Instant.ofEpochSecond(Long.parseLong(facts.get("Now"))
-                    - Long.parseLong(facts.get("Age").strip()));
-            Running process = new Running(Long.parseLong(facts.get("MainPID")), since);
-            return facts.getOrDefault("Stat", "").startsWith("T")
-                    ? ServiceStatus.paused(process)
-                    : ServiceStatus.running(process);
-        }
+    private static ServiceStatus withoutProcess(Map<String, String> facts) {
         String active = facts.getOrDefault("ActiveState", "inactive");
         boolean ended =
                 active.equals("failed") || facts.getOrDefault("SubState", "").contains("auto-restart");

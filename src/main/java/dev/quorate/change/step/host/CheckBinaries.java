@@ -1,8 +1,8 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.change.binary.EtcdProgram;
 import dev.quorate.change.binary.InstalledEtcd;
+import dev.quorate.change.node.MemberPrograms;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepState;
@@ -24,7 +24,7 @@ public record CheckBinaries(Node node) implements CheckStep {
     @Override
     public StepState inspect() throws InterruptedException {
         InstalledEtcd wanted = node.program();
-        Optional<EtcdVersion> version = EtcdProgram.versionAt(node.host(), wanted.etcd());
+        Optional<EtcdVersion> version = new MemberPrograms(node).version();
         if (version.isEmpty()) {
             return StepState.blocked(
                     "there is no etcd that runs at " + wanted.etcd(), "put etcd " + wanted.version() + " there");
@@ -34,6 +34,6 @@ public record CheckBinaries(Node node) implements CheckStep {
                     "%s is etcd %s, not %s".formatted(wanted.etcd(), version.get(), wanted.version()),
                     "put etcd " + wanted.version() + " there");
         }
-        return StepState.done("etcd " + version.get() + " at " + wanted.etcd());
+        return StepState.done("etcd " + version.get() + (node.isPod() ? " in its image" : " at " + wanted.etcd()));
     }
 }

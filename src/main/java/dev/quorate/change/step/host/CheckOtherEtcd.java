@@ -1,6 +1,5 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckStep;
@@ -18,8 +17,6 @@ import java.util.stream.Stream;
  * system's data or certificates, or stop it from starting. An etcd next to it that shares none of these is allowed.
  */
 public record CheckOtherEtcd(NodeLayout layout) implements CheckStep {
-
-    private static final ShellScript FIND = ShellScript.file("other-etcd", "look for another etcd");
 
     /** Empty for members that are processes of this machine. */
     public static Optional<Step> of(NodeLayout layout) {
@@ -45,20 +42,22 @@ public record CheckOtherEtcd(NodeLayout layout) implements CheckStep {
     public StepState inspect() throws InterruptedException {
         Node node = layout.node();
         String report = layout.host()
-                .run(FIND.reads(node.service(), node.program().etcd()))
+                .run(OtherEtcd.search(node.service(), node.program().etcd()))
                 .orThrow()
                 .text();
         // A member that is installed has replaced what only leftovers show, and may use the other's certificates as
         // they are.
-        boolean installed = report.lines().anyMatch("unit"::equals);
+        boolean installed = node.isPod() || report.lines().anyMatch("unit"::equals);
         for (OtherEtcd other : OtherEtcd.parse(report)) {
+            if (node.isPod() && other.owner() == OtherEtcd.Owner.KUBEADM) {
+                continue; // the member itself
+            }
             Optional<String> shared = other.sure() || !installed ? shared(other, node, installed) : Optional.empty();
             if (shared.isPresent()) {
                 return StepState.blocked(
                         "%s runs etcd there with %s (see %s)"
                                 .formatted(other.owner().word(), shared.get(), other.evidence()),
-                        other.owner().way()
-                                + "; reading and 'snapshot save' work with 'connect'; a separate etcd needs its own ports and directories");
+                        other.owner().advice() + "; a separate etcd needs its own ports and directories");
             }
         }
         return StepState.done();

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Distinguishes data of another etcd from the member's own. A member is configured before its first start, so the data is its
- * own if its configuration has the token of its cluster.
+ * own if its configuration has the token of its cluster. kubeadm sets no token, and gives a pod a directory of its own.
  */
 public final class Leftovers {
 
@@ -32,7 +32,7 @@ public final class Leftovers {
                         : data.resolve(name).resolve(MEMBER))
                 .toList();
         List<String> logs = logs(node);
-        if ((places.isEmpty() && logs.isEmpty()) || isConfiguredFor(node, token)) {
+        if ((places.isEmpty() && logs.isEmpty()) || node.isPod() || isConfiguredFor(node, token)) {
             return List.of();
         }
         return Stream.concat(

@@ -1,5 +1,10 @@
 package dev.quorate.change.step.host;
 
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.model.spec.EtcdSpec;
+import dev.quorate.model.spec.ServiceSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,13 +19,13 @@ import java.util.regex.Pattern;
  * @param sure false if that file may be left from an etcd that is gone
  * @param lines what it uses, as the host reported it
  */
-record OtherEtcd(Owner owner, String evidence, boolean sure, List<String> lines) {
+public record OtherEtcd(Owner owner, String evidence, boolean sure, List<String> lines) {
 
     /** What runs it, and how it is repaired there. */
-    enum Owner {
+    public enum Owner {
         KUBEADM(
                 "a static pod of Kubernetes",
-                "use kubeadm for its certificates and members ('kubeadm certs renew', 'kubeadm reset', 'kubeadm join'); to restore it, move its manifest away, run 'etcdutl snapshot restore' on each node, and move the manifest back"),
+                "let 'cluster adopt NAME --hosts NODE --force' write the cluster file for kubeadm's pods, whose certificates 'kubeadm certs renew' renews"),
         K3S(
                 "k3s",
                 "use k3s: 'k3s etcd-snapshot', and 'k3s server --cluster-reset --cluster-reset-restore-path=FILE' to restore it"),
@@ -40,17 +45,32 @@ record OtherEtcd(Owner owner, String evidence, boolean sure, List<String> lines)
             this.way = way;
         }
 
-        String word() {
+        public String word() {
             return word;
         }
 
-        String way() {
-            return way;
+        /** What an operator can do with it. */
+        public String advice() {
+            return way + "; reading and 'snapshot save' work with 'connect'";
         }
     }
 
     private static final Pattern FOUND =
             Pattern.compile("found (kubeadm|k3s|rke2|openshift|container) (sure|likely) (.*)");
+
+    private static final ShellScript FIND = ShellScript.file("other-etcd", "look for another etcd");
+
+    /** The command whose output {@link #parse} reads, for a member that has this {@code service} and {@code program}. */
+    static ShellCommand search(String service, Path program) {
+        return FIND.reads(service, program);
+    }
+
+    /** All that {@code host} has. */
+    public static List<OtherEtcd> on(Host host) throws InterruptedException {
+        return parse(host.run(search(ServiceSpec.DEFAULT.unit(), EtcdSpec.DEFAULT.program()))
+                .orThrow()
+                .text());
+    }
 
     /** Reads the output of the script {@code other-etcd}. */
     static List<OtherEtcd> parse(String report) {

@@ -65,7 +65,7 @@ public final class StopMember implements Step {
             case PAUSED -> StepState.needed("is paused");
             case STOPPED, DEAD ->
                 status.startPending()
-                        ? StepState.needed("systemd is about to start it")
+                        ? StepState.needed((node.isPod() ? "the kubelet" : "systemd") + " is about to start it")
                         : StepState.done("not running");
         };
     }

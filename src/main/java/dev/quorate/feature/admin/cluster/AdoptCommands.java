@@ -155,13 +155,25 @@ public final class AdoptCommands implements CommandGroup {
 
     /** How to connect to a cluster that was found by SSH; empty to use the files of the session. */
     private Optional<EtcdSettings.Tls> tls(Invocation line, ClusterSpec spec) throws IOException, InterruptedException {
-        if (spec.tls().clients() != TlsMode.MUTUAL || !line.get(COPY)) {
+
+        if (spec.tls().clients() != TlsMode.MUTUAL || !(line.get(COPY) || needsCopy(spec))) {
             return ClientSettings.withoutFiles(spec);
         }
         Path directory = home.cluster(spec.name());
         EtcdSettings.Tls copied = new MemberLogin(spec, directory).copy(hosts, line.get(ADDRESSES));
-        line.note("copied the certificate and key of a member to " + directory);
+        String whose = spec.service().hasPods() ? "kubeadm's health checks" : "a member";
+        line.note("copied the certificate and key of " + whose + " to " + directory);
         return Optional.of(copied);
+    }
+
+    /** kubeadm gives operators no certificate for etcd. An earlier copy is replaced, because kubeadm may have renewed it. */
+    private boolean needsCopy(ClusterSpec spec) {
+        return spec.service().hasPods()
+                && offered.apply(spec.name())
+                        .tls()
+                        .certificate()
+                        .map(file -> file.startsWith(home.cluster(spec.name())))
+                        .orElse(true);
     }
 
     private static List<Endpoint> endpoints(ClusterSpec spec) {

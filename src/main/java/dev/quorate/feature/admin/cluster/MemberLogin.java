@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Copies the certificate and key of a member to this machine, for an operator who has SSH but no client certificate. */
+/** Copies the certificate and key of a member to this machine, for an operator who has SSH but no client certificate. On a node of kubeadm it takes the client certificate for health checks, with which nobody can pose as a member. */
 record MemberLogin(ClusterSpec spec, Path directory) {
 
     /**
@@ -50,7 +50,13 @@ record MemberLogin(ClusterSpec spec, Path directory) {
 
     private EtcdSettings.Tls copy(Host host, NodeSpec member) throws IOException, InterruptedException {
         ClusterCertificates files = new ClusterCertificates(spec);
-        ClusterCertificates.Pair own = files.forLogin(member).orElseThrow();
+        ClusterCertificates.Pair ofKubeadm = new ClusterCertificates.Pair(
+                files.authority().resolveSibling("healthcheck-client.crt"),
+                files.authority().resolveSibling("healthcheck-client.key"));
+        ClusterCertificates.Pair own =
+                spec.service().hasPods() && host.files().stat(ofKubeadm.key()).isPresent()
+                        ? ofKubeadm
+                        : files.forLogin(member).orElseThrow();
         return new EtcdSettings.Tls(
                 copy(host, files.authority(), "member-ca.crt"),
                 copy(host, own.certificate(), "member.crt"),

@@ -17,6 +17,7 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
@@ -91,6 +92,7 @@ final class MigrateCommands implements CommandGroup {
 
     private void move(Invocation line, MemberMigration migration, String member, PlanOptions options) throws Exception {
         KnownCluster before = changes.choice().cluster(line, name(line));
+        KubeadmJob.MOVE.refuseFor(before.spec());
         RollingChange.requireNone(changes.operations().get(), before);
         KnownCluster moved = migration.to(before, member);
         NodeSpec wanted = moved.member(member);

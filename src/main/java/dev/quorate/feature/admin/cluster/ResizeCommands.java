@@ -12,6 +12,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import java.util.List;
@@ -60,6 +61,7 @@ final class ResizeCommands implements CommandGroup {
     private void grow(Invocation line) throws Exception {
         NodeSpec member = NodeSpec.parse(line.get(NEW_MEMBER));
         KnownCluster cluster = changes.choice().cluster(line);
+        KubeadmJob.ADD.refuseFor(cluster.spec());
         KnownCluster larger = cluster.spec().member(member.name()).equals(Optional.of(member))
                 ? cluster
                 : cluster.with(text -> text.withMember(member));

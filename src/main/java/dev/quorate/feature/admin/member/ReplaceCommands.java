@@ -10,6 +10,7 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import java.util.List;
@@ -41,9 +42,11 @@ public record ReplaceCommands(MemberChanges changes) implements CommandGroup {
     private void replace(Invocation line) throws Exception {
         KnownCluster cluster = changes.choice().cluster(line);
         NodeSpec old = cluster.member(line.get(MemberChanges.MEMBER));
+        line.get(HOST).ifPresent(_ -> KubeadmJob.MOVE.refuseFor(cluster.spec()));
         KnownCluster changed = line.get(HOST)
                 .map(host -> cluster.with(text -> text.withAddress(old.name(), host)))
                 .orElse(cluster);
+
         ReplaceMember replacement = new ReplaceMember(
                 "member replace", old, changed.member(old.name()), changes.options(line), changes.snapshots());
         changes.operations().get().run(line, changed, replacement);

@@ -4,8 +4,8 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.change.binary.EtcdProgram;
 import dev.quorate.change.node.Listeners;
+import dev.quorate.change.node.MemberPrograms;
 import dev.quorate.change.node.Node;
 import dev.quorate.format.datadir.RaftSnapshots;
 import dev.quorate.model.nodeconfig.Setting;
@@ -34,7 +34,7 @@ record MemberInstallation(
                 new RaftSnapshots(node.host().files().list(node.data().resolve("snap"))).newestIndex(Long.MAX_VALUE);
         boolean ended = service == ServiceStatus.State.DEAD || service == ServiceStatus.State.STOPPED;
         return new MemberInstallation(
-                EtcdProgram.versionAt(node.host(), node.program().etcd()),
+                new MemberPrograms(node).version(),
                 index,
                 ended ? portHolders(node) : List.of(),
                 ended ? ownerRepair(node) : Optional.empty());

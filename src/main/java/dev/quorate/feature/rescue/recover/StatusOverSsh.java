@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.node.JoiningMember;
+import dev.quorate.change.node.MemberPrograms;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.MemberUrls;
@@ -40,7 +41,7 @@ final class StatusOverSsh {
         if (layout.node().state() != ServiceStatus.State.RUNNING) {
             return Optional.empty();
         }
-        List<Object> words = new ArrayList<>(List.of(layout.spec().etcd().directory()));
+        List<Object> words = new ArrayList<>(List.of(new MemberPrograms(layout.node()).directory()));
         words.addAll(new ClusterCertificates(layout.spec()).etcdctlFlags(layout.member()));
         return parse(layout.host().run(ASK.reads(words.toArray())).text());
     }

@@ -73,7 +73,8 @@ record UnknownCluster(String name, List<String> hosts, String flags, String conn
     /** With what adopting {@code found} needs besides: a client certificate, if {@code settings} have none. */
     UnknownCluster asFound(ClusterSpec found, EtcdSettings settings) {
         boolean lacks = found.tls().clients() == TlsMode.MUTUAL
-                && settings.tls().certificate().isEmpty();
+                && settings.tls().certificate().isEmpty()
+                && !found.service().hasPods();
         return lacks ? new UnknownCluster(name, hosts, flags + " --copy-certificate", connection) : this;
     }
 

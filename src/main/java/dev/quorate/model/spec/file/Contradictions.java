@@ -51,6 +51,9 @@ final class Contradictions {
         if (!spec.service().onHosts()) {
             contradictions.processes();
         }
+        if (spec.service().hasPods()) {
+            contradictions.pods();
+        }
     }
 
     private void names() {
@@ -266,6 +269,18 @@ final class Contradictions {
                         section + " is for hosts, and the members are processes of this machine",
                         "leave it out");
             }
+        }
+    }
+
+    private void pods() {
+        if (!(spec.etcd().source() instanceof EtcdSpec.Source.Present)) {
+            fault("etcd.source", "a static pod has etcd in its image", "write \"source: present\" under etcd");
+        }
+        if (spec.configuration().form() != Form.FLAGS) {
+            fault(
+                    "configuration.form",
+                    "a static pod has its flags in its manifest",
+                    "write \"form: flags\" under configuration");
         }
     }
 

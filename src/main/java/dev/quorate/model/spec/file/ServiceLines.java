@@ -12,8 +12,14 @@ final class ServiceLines {
 
     static Lines of(ServiceSpec service) {
         Lines lines = new Lines("  ")
-                .word("manager", Words.of(service.manager()), "systemd", "or process: on this machine, without root");
-        return service.onHosts() ? unit(lines, service) : lines;
+                .word(
+                        "manager",
+                        Words.of(service.manager()),
+                        "systemd",
+                        service.hasPods()
+                                ? "kubeadm's manifests, run by the kubelet"
+                                : "or process: on this machine, without root");
+        return service.hasUnits() ? unit(lines, service) : lines;
     }
 
     private static Lines unit(Lines lines, ServiceSpec service) {

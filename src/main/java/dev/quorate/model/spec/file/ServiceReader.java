@@ -22,20 +22,22 @@ final class ServiceReader {
     static ServiceSpec read(Section section) {
         Manager manager =
                 section.value("manager", Words.choice(Manager.class), Words.choices(Manager.class), Manager.SYSTEMD);
-        return manager == Manager.PROCESS ? processes(section) : units(section);
+        return switch (manager) {
+            case SYSTEMD -> units(section);
+            case PROCESS -> withoutUnit(section, ServiceSpec.PROCESSES, "processes of this machine");
+            case STATIC_POD -> withoutUnit(section, ServiceSpec.STATIC_PODS, "static pods");
+        };
     }
 
-    /** Reads the settings for processes started by the console, to which none of the settings of a unit apply. */
-    private static ServiceSpec processes(Section section) {
+    /** Refuses the settings of a unit for {@code members} that have none. */
+    private static ServiceSpec withoutUnit(Section section, ServiceSpec service, String members) {
         for (String key : section.anyKeys()) {
             if (!key.equals("manager")) {
                 section.fault(
-                        key,
-                        section.path(key) + " is for systemd, and the members are processes of this machine",
-                        "leave it out");
+                        key, section.path(key) + " is for systemd, and the members are " + members, "leave it out");
             }
         }
-        return ServiceSpec.PROCESSES;
+        return service;
     }
 
     private static ServiceSpec units(Section section) {

@@ -15,7 +15,7 @@ final class Service implements Check<ClusterSpec> {
     @Override
     public void check(ClusterSpec spec, Findings findings) {
         ServiceSpec service = spec.service();
-        if (!service.onHosts()) {
+        if (!service.hasUnits()) {
             return;
         }
         if (service.account().user().equals("root")) {

@@ -20,6 +20,9 @@ final class Token implements Check<ClusterSpec> {
 
     @Override
     public void check(ClusterSpec spec, Findings findings) {
+        if (spec.service().hasPods()) {
+            return; // kubeadm sets none
+        }
         String token = spec.token();
         if (COMMON.matcher(token).matches()) {
             findings.warning(

@@ -20,6 +20,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
 import java.util.function.Supplier;
@@ -97,6 +98,7 @@ public final class UpgradeCommands implements CommandGroup {
     }
 
     void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+        KubeadmJob.CHANGE_VERSION.refuseFor(cluster.spec());
         Direction direction = order.kind() == ChangeOrder.Kind.UPGRADE ? Direction.UP : Direction.DOWN;
         EtcdVersion target = VersionLadder.version(order.arguments().getFirst());
         try (EtcdClient client = clients.connect(operations.get().connection(cluster))) {

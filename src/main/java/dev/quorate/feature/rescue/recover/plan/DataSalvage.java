@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.MemberPrograms;
 import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.snapshot.DownloadedSnapshot;
@@ -54,9 +55,11 @@ record DataSalvage(Survivor survivor) {
 
     /** Runs etcd alone on the data in {@code directory} until it has applied its log. */
     static void applyLog(Node node, Path directory) throws InterruptedException {
+        Path etcd = new MemberPrograms(node)
+                .provide("etcd", directory)
+                .resolve(node.program().etcd().getFileName());
         node.host()
-                .run(APPLY.changes(node.program().etcd(), directory, LIMIT.toSeconds())
-                        .within(LIMIT.plusMinutes(1)))
+                .run(APPLY.changes(etcd, directory, LIMIT.toSeconds()).within(LIMIT.plusMinutes(1)))
                 .orThrow();
     }
 

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.change.node.MemberPrograms;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.snapshot.RestoreTool;
 import java.nio.file.Path;
@@ -23,11 +24,24 @@ record HostRestoreTools(EtcdBinaries binaries) {
     /** @param free a directory on the host that the program may be copied to */
     RestoreTool on(Node node, Path free) throws InterruptedException {
         EtcdVersion version = node.program().version();
-        Optional<RestoreTool> installed = in(node.host(), node.program().etcd().resolveSibling(""), version);
+        Optional<RestoreTool> installed = ofMember(node, free);
         for (Path directory : USUAL) {
             installed = installed.isPresent() ? installed : in(node.host(), directory, version);
         }
         return installed.isPresent() ? installed.get() : copied(node.host(), version, free);
+    }
+
+    /** An image may lack the program, or a node the means to open it. The release serves then. */
+    private static Optional<RestoreTool> ofMember(Node node, Path free) throws InterruptedException {
+        EtcdVersion version = node.program().version();
+        try {
+            return in(node.host(), new MemberPrograms(node).provide(RestoreTool.nameIn(version), free), version);
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() != ExitCode.ERROR) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     private static Optional<RestoreTool> in(Host host, Path directory, EtcdVersion version)

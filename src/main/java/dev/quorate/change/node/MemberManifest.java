@@ -1,0 +1,60 @@
+package dev.quorate.change.node;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.StaticPods;
+import dev.quorate.change.binary.EtcdProgram;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.EtcdSpec;
+import dev.quorate.model.spec.ServiceSpec;
+import dev.quorate.model.spec.source.PodManifest;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The manifest of a member that is a static pod, as found on its host, in the kubelet's folder or moved away. */
+public record MemberManifest(StaticPods.ManifestFiles files, PodManifest content, FileAccess access) {
+    private static final String POD = ServiceSpec.STATIC_PODS.unit();
+
+    /** Empty if the host has none. */
+    public static Optional<MemberManifest> on(Host host) throws InterruptedException {
+        Optional<StaticPods.ManifestFiles> files = new StaticPods(host).files(POD);
+        if (files.isEmpty()) {
+            return Optional.empty();
+        }
+        Path path = files.get().current();
+        return host.files()
+                .present(path)
+                .map(file -> new MemberManifest(
+                        files.get(),
+                        new PodManifest(
+                                path + " on " + host.name(), new String(file.content(), StandardCharsets.UTF_8)),
+                        new FileAccess(
+                                file.facts().mode(), Optional.of(file.facts().owner()))));
+    }
+
+    /** The refusal of a host without a manifest. */
+    public static StepState.Blocked missing() {
+        return new StepState.Blocked(
+                "there is no " + ServiceSpec.STATIC_PODS.file()
+                        + ", and no copy of it in /etc/kubernetes, /root, /home or /tmp",
+                "put it back; if it is lost and the member's data is not, run 'kubeadm init phase etcd local' there with the cluster's --config;"
+                        + " a new or empty node joins with 'kubeadm join --control-plane'");
+    }
+
+    /** The version of its etcd: from the tag of the image, else from the running pod. */
+    public Optional<EtcdVersion> version(Host host) throws InterruptedException {
+        if (content.version().isPresent()) {
+            return content.version();
+        }
+        Optional<Path> root = new StaticPods(host).root(POD);
+        return root.isEmpty()
+                ? Optional.empty()
+                : EtcdProgram.versionAt(
+                        host,
+                        Path.of(
+                                root.get().toString(),
+                                EtcdSpec.DEFAULT.program().toString()));
+    }
+}

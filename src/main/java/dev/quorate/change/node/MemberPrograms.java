@@ -1,0 +1,65 @@
+package dev.quorate.change.node;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.StaticPods;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.binary.EtcdProgram;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The programs of the etcd that a member runs. They are installed on its host, or in the image of its pod. */
+public record MemberPrograms(Node node) {
+    /** Empty if there is no etcd that runs. An image whose tag tells none counts as the wanted one while its pod is down. */
+    public Optional<EtcdVersion> version() throws InterruptedException {
+        if (!node.isPod()) {
+            return EtcdProgram.versionAt(node.host(), node.program().etcd());
+        }
+        Optional<MemberManifest> manifest = MemberManifest.on(node.host());
+        return manifest.isEmpty()
+                ? Optional.empty()
+                : manifest.get()
+                        .version(node.host())
+                        .or(() -> Optional.of(node.program().version()));
+    }
+
+    /** The directory on the host that has them while the member runs. */
+    public Path directory() throws InterruptedException {
+        Path directory = node.program().etcd().resolveSibling("");
+        Optional<Path> root = node.isPod() ? new StaticPods(node.host()).root(node.service()) : Optional.empty();
+        return root.map(found -> Path.of(found.toString(), directory.toString()))
+                .orElse(directory);
+    }
+
+    /**
+     * The directory on the host that has {@code program}, also while the member is down.
+     *
+     * @param free a directory on the host that it may be copied to
+     * @throws OperatorException if it cannot be copied out of the image
+     */
+    public Path provide(String program, Path free) throws InterruptedException {
+        Path installed = node.program().etcd().resolveSibling(program);
+        if (!node.isPod()) {
+            return installed.resolveSibling("");
+        }
+        String image = MemberManifest.on(node.host())
+                .orElseThrow(() -> MemberManifest.missing().failure())
+                .content()
+                .image();
+        CommandResult copy =
+                new StaticPods(node.host()).extract(node.service(), image, installed, free.resolve(program));
+        if (!copy.succeeded()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "cannot copy %s out of %s on %s: %s"
+                            .formatted(
+                                    program,
+                                    image,
+                                    node.host().name(),
+                                    copy.errorText().strip()),
+                    "check that the node has that image ('crictl pull " + image + "'), and ctr or podman");
+        }
+        return free;
+    }
+}

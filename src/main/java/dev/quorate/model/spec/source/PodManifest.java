@@ -1,0 +1,119 @@
+package dev.quorate.model.spec.source;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.nodeconfig.ConfigurationReader;
+import dev.quorate.model.nodeconfig.FoundSettings;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.file.PlainYaml;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The manifest of a static pod that runs etcd.
+ *
+ * @param source what the text is called in messages
+ */
+public record PodManifest(String source, String text) {
+    private static final Pattern TAG = Pattern.compile("[^@]*:v?(\\d+\\.\\d+\\.\\d+)[^/]*");
+    private static final List<Setting> PATHS = List.of(
+            Setting.DATA_DIR,
+            Setting.WAL_DIR,
+            Setting.CERT_FILE,
+            Setting.KEY_FILE,
+            Setting.TRUSTED_CA_FILE,
+            Setting.PEER_CERT_FILE,
+            Setting.PEER_KEY_FILE,
+            Setting.PEER_TRUSTED_CA_FILE);
+
+    public String image() {
+        return PlainValues.text(container(pod()), "image");
+    }
+
+    /** The version of etcd in the tag of the image: 3.5.15 for {@code etcd:3.5.15-0}. */
+    public Optional<EtcdVersion> version() {
+        Matcher tag = TAG.matcher(image());
+        return tag.matches() ? EtcdVersion.parse(tag.group(1)) : Optional.empty();
+    }
+
+    /**
+     * The settings of its etcd, with paths as the host has them: a restore by hand often gives the volume another directory and
+     * leaves {@code --data-dir} as it is.
+     *
+     * @throws OperatorException if it is not YAML, or starts no etcd
+     */
+    public FoundSettings settings(EtcdVersion version) {
+        FoundSettings found =
+                ContainedMembers.read(
+                                source, text, new ConfigurationReader(_ -> Optional.empty(), Optional.of(version)))
+                        .stream()
+                        .findFirst()
+                        .orElseThrow(this::noEtcd)
+                        .settings();
+        Map<Path, Path> mounts = mounts(pod());
+        NodeSettings onHost = found.settings();
+        for (Setting setting : PATHS) {
+            Optional<Path> path = onHost.path(setting).flatMap(inside -> onHost(inside, mounts));
+            onHost = path.isPresent() ? onHost.with(setting, path.get()) : onHost;
+        }
+        return new FoundSettings(
+                found.form(), onHost, found.others(), found.faults(), found.refusals(), found.keeper());
+    }
+
+    private static Optional<Path> onHost(Path inside, Map<Path, Path> mounts) {
+        return mounts.entrySet().stream()
+                .filter(mount -> inside.startsWith(mount.getKey()))
+                .max(Comparator.comparingInt(mount -> mount.getKey().getNameCount()))
+                .map(mount -> mount.getValue().resolve(mount.getKey().relativize(inside)));
+    }
+
+    /** The directories of the host by their paths in the container. */
+    private Map<Path, Path> mounts(Map<String, Object> pod) {
+        Map<String, String> volumes = new HashMap<>();
+        items(pod, "volumes")
+                .forEach(volume -> volumes.put(
+                        PlainValues.text(volume, "name"),
+                        PlainValues.text(PlainValues.mapping(PlainValues.field(volume, "hostPath")), "path")));
+        Map<Path, Path> mounts = new HashMap<>();
+        items(container(pod), "volumeMounts").forEach(mount -> {
+            String outside = volumes.getOrDefault(PlainValues.text(mount, "name"), "");
+            if (outside.startsWith("/")) {
+                mounts.put(
+                        Path.of(PlainValues.text(mount, "mountPath")),
+                        Path.of(outside, PlainValues.text(mount, "subPath")));
+            }
+        });
+        return mounts;
+    }
+
+    private Map<String, Object> pod() {
+        return PlainValues.mapping(PlainValues.field(PlainYaml.mapping(source, text), "spec"));
+    }
+
+    private Map<String, Object> container(Map<String, Object> pod) {
+        return items(pod, "containers")
+                .filter(container -> PlainValues.text(container, "name").equals("etcd"))
+                .findFirst()
+                .orElseThrow(this::noEtcd);
+    }
+
+    private static Stream<Map<String, Object>> items(Map<String, Object> fields, String name) {
+        return PlainValues.list(PlainValues.field(fields, name)).stream().map(PlainValues::mapping);
+    }
+
+    private OperatorException noEtcd() {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                source + " has no container called etcd that starts etcd",
+                "correct it, or let kubeadm write it again: kubeadm init phase etcd local");
+    }
+}
