@@ -56,11 +56,11 @@ make_images() {
 # make_image FOLDER NAME:TAG COMMAND PROGRAM...: an archive as "docker save" writes it, with the programs and the C library.
 make_image() {
     local archive=$1/${2%%:*}.tar parts=$1/parts sum
-    mkdir -p "$parts"/root/{usr/local/bin,lib,lib64}
-    cp -L "${@:4}" "$parts/root/usr/local/bin/"
-    cp -L "$(debian_base "$cache")"/usr/lib/*-linux-gnu/{ld-linux*,libc.so.6,libdl.so.2,libpthread.so.0,libresolv.so.2} "$parts/root/lib/"
-    cp -l "$parts"/root/lib/ld-linux* "$parts/root/lib64/"
-    tar -C "$parts/root" --owner=0 --group=0 -cf "$parts/layer.tar" .
+    mkdir -p "$parts"/files/{usr/local/bin,lib,lib64}
+    cp -L "${@:4}" "$parts/files/usr/local/bin/"
+    cp -L "$(debian_base "$cache")"/usr/lib/*-linux-gnu/{ld-linux*,libc.so.6,libdl.so.2,libpthread.so.0,libresolv.so.2} "$parts/files/lib/"
+    cp -l "$parts"/files/lib/ld-linux* "$parts/files/lib64/"
+    tar -C "$parts/files" --owner=0 --group=0 -cf "$parts/layer.tar" .
     sum=$(openssl dgst -sha256 -r "$parts/layer.tar" | cut -d' ' -f1)
     printf '{"architecture":"%s","os":"linux","config":{"Env":["PATH=/usr/local/bin"],"Cmd":%s},"rootfs":{"type":"layers","diff_ids":["sha256:%s"]}}\n' \
         "$(chroot "$(debian_base "$cache")" dpkg --print-architecture)" "$3" "$sum" >"$parts/config.json"

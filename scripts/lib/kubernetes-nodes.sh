@@ -5,7 +5,7 @@
 # shellcheck source=scripts/lib/kubernetes-layer.sh
 . "${root:?}/scripts/lib/kubernetes-layer.sh"
 
-readonly nodes=(etcd1 etcd2 etcd3) node_patience=240 image_store=$kubernetes_cache/containerd
+readonly nodes=(etcd1 etcd2 etcd3) node_patience=240 node_home=/root image_store=$kubernetes_cache/containerd
 
 # The store of images is a folder of its own, since containerd cannot mount an overlay on the host's overlay.
 is_node() { [[ -d ${set:?}/$1/containerd ]]; }
@@ -126,7 +126,7 @@ init_and_join() {
 }
 
 peer() { echo "$1=https://$(address "$1"):2380"; }
-phase() { run_on "$1" kubeadm init phase "${@:2}" --config /root/kubeadm.yaml; }
+phase() { run_on "$1" kubeadm init phase "${@:2}" --config "$node_home/kubeadm.yaml"; }
 
 write_encryption_config() {
     install -D -m 600 /dev/stdin "$set/etcd1/system/etc/kubernetes/pki/encryption.yaml" <<END
@@ -140,7 +140,7 @@ END
 
 # prepare_node NAME ETCD_FLAGS
 prepare_node() {
-    cat >"$set/$1/system/root/kubeadm.yaml" <<END
+    cat >"$set/$1/system$node_home/kubeadm.yaml" <<END
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
 nodeRegistration: {name: $1, criSocket: "unix:///run/containerd/containerd.sock"}
@@ -157,8 +157,8 @@ etcd:
 END
     phase "$1" certs all
     phase "$1" kubeconfig all
-    run_on "$1" mkdir -p /root/.kube
-    run_on "$1" ln -s /etc/kubernetes/admin.conf /root/.kube/config
+    run_on "$1" mkdir -p "$node_home/.kube"
+    run_on "$1" ln -s /etc/kubernetes/admin.conf "$node_home/.kube/config"
 }
 
 join_etcd() {
