@@ -1,5 +1,6 @@
 package dev.quorate;
 
+import dev.quorate.console.kept.KeptLines;
 import dev.quorate.console.run.StandardStreams;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.command.CommandSpec;
@@ -13,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Prints what the launcher must know about commands before a JVM runs. The first line lists the first word of every command.
- * The second line lists the long-running commands by their first two words, joined by a slash. Only {@code scripts/build}
- * runs it.
+ * The second line lists the long-running commands by their first two words, joined by a slash, and the third those that
+ * a kept process runs. Only {@code scripts/build} runs it.
  */
 final class LauncherWords {
 
@@ -32,16 +33,21 @@ final class LauncherWords {
     static String of(List<CommandSpec> commands) {
         Set<String> first = new TreeSet<>();
         Set<String> running = new TreeSet<>();
+        Set<String> kept = new TreeSet<>();
         for (CommandSpec command : commands) {
             Stream.concat(Stream.of(command.words()), command.aliases().stream())
                     .map(line -> line.split(" "))
                     .forEach(words -> {
                         first.add(words[0]);
+                        String start = words.length == 1 ? words[0] : words[0] + "/" + words[1];
                         if (command.longRunning()) {
-                            running.add(words.length == 1 ? words[0] : words[0] + "/" + words[1]);
+                            running.add(start);
+                        }
+                        if (KeptLines.includes(command)) {
+                            kept.add(start);
                         }
                     });
         }
-        return String.join(" ", first) + "\n" + String.join(" ", running) + "\n";
+        return String.join(" ", first) + "\n" + String.join(" ", running) + "\n" + String.join(" ", kept) + "\n";
     }
 }

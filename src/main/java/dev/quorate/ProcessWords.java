@@ -2,12 +2,9 @@ package dev.quorate;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.kernel.output.RawText;
+import dev.quorate.console.run.ProcessFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,16 +68,7 @@ final class ProcessWords {
 
     private Optional<List<String>> words(String file) {
         try {
-            byte[] content = Files.readAllBytes(process.resolve(file));
-            List<String> words = new ArrayList<>();
-            int begin = 0;
-            for (int end = 0; end < content.length; end++) {
-                if (content[end] == 0) {
-                    words.add(RawText.of(Arrays.copyOfRange(content, begin, end)));
-                    begin = end + 1;
-                }
-            }
-            return Optional.of(words);
+            return Optional.of(ProcessFile.words(process.resolve(file)));
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.completion.script.CompletionCommands;
 import dev.quorate.console.help.VersionCommands;
+import dev.quorate.console.kept.PersistTime;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.ParsedLine;
 import dev.quorate.console.line.ScriptFlags;
@@ -79,6 +80,11 @@ public final class QuorateApplication {
         return run(launch, new GracefulShutdown());
     }
 
+    /** Like {@link #run(ProgramStart)}, for one of several programs in this process. */
+    static int run(ProgramStart launch, QuorateWiring program) {
+        return new QuorateApplication(launch, program, new GracefulShutdown()).start();
+    }
+
     private static int run(ProgramStart launch, GracefulShutdown shutdown) {
         LibraryLog.discard();
         UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
@@ -130,6 +136,7 @@ public final class QuorateApplication {
         if (completes()) {
             return;
         }
+        var _ = PersistTime.of(launch.environment());
         shared.resolver()
                 .environmentAdvice()
                 .forEach(sentence -> launch.streams().error().line("Warning: " + sentence));

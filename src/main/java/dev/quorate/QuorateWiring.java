@@ -1,5 +1,6 @@
 package dev.quorate;
 
+import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.base.time.WorkingClock;
 import dev.quorate.console.jobs.JobStatus;
@@ -40,10 +41,14 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
 
     /** Creates the parts of a program started by {@code start}. Closing them closes its connections. */
     static QuorateWiring of(ProgramStart start) {
+        return of(start, new GrpcClients());
+    }
+
+    static QuorateWiring of(ProgramStart start, EtcdClientFactory clients) {
         WorkingClock clock = new WorkingClock(Clock.systemUTC());
         ActiveQuestions questions = new ActiveQuestions(start.streams().questions(), clock);
-        SharedServices shared = new SharedServices(
-                start.environment(), clock, new GrpcClients(), questions, new HostQuestions(questions));
+        SharedServices shared =
+                new SharedServices(start.environment(), clock, clients, questions, new HostQuestions(questions));
         SnapshotFeature snapshots = new SnapshotFeature(shared);
         StatusFeature status = new StatusFeature(shared, snapshots::lastSaved);
         Jobs jobs = new Jobs(shared::sessions, questions, clock);

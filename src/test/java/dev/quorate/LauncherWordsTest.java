@@ -26,6 +26,7 @@ class LauncherWordsTest {
         assertThat(LauncherWords.of(COMMANDS)).isEqualTo("""
             compact compaction make-mirror pki
             make-mirror pki/init
+            compact compaction
             """);
     }
 

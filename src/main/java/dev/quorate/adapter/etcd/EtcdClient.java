@@ -55,6 +55,11 @@ public interface EtcdClient extends AutoCloseable {
     @Override
     void close();
 
+    /** Whether the user's password was not checked, because authentication was disabled at the login. */
+    default boolean lacksToken() {
+        return false;
+    }
+
     /** Where results are kept that need not be asked for again; empty unless this is the client of a dry run. */
     default Optional<Observations> observations() {
         return Optional.empty();

@@ -32,6 +32,11 @@ public final class KeptClients implements EtcdClientFactory, AutoCloseable {
         return new KeptClients(clients, true);
     }
 
+    /** {@code client}, but closing it does nothing. */
+    public static EtcdClient unclosable(EtcdClient client) {
+        return new Lent(client, Optional.empty());
+    }
+
     @Override
     public synchronized EtcdClient connect(EtcdSettings settings) {
         return kept.computeIfAbsent(

@@ -13,13 +13,14 @@ final class EtcdctlQuestions implements Questions {
 
     private final Questions lines;
     private final OutputStream out;
+    private final Descriptors files;
     private final boolean terminal;
 
-    /** @param terminal whether standard input is a terminal */
-    EtcdctlQuestions(InputStream in, OutputStream out, boolean terminal) {
+    EtcdctlQuestions(InputStream in, OutputStream out, Descriptors files) {
         this.lines = new StreamQuestions(in, false);
         this.out = out;
-        this.terminal = terminal;
+        this.files = files;
+        this.terminal = files.isTerminal(0);
     }
 
     @Override
@@ -36,14 +37,14 @@ final class EtcdctlQuestions implements Questions {
     @Override
     public char[] readSecret(String prompt) {
         if (terminal) {
-            TerminalEcho.off();
+            files.echo(false);
         }
         try {
             show(prompt.isEmpty() ? "" : "Password: ");
             return lines.readSecret(prompt);
         } finally {
             if (terminal) {
-                TerminalEcho.on();
+                files.echo(true);
             }
             show(prompt.isEmpty() ? "" : "\n");
         }

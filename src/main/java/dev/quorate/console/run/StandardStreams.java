@@ -1,7 +1,5 @@
 package dev.quorate.console.run;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.EtcdctlMode;
 import dev.quorate.kernel.output.Folding;
 import dev.quorate.kernel.output.Palette;
@@ -11,18 +9,11 @@ import dev.quorate.kernel.output.Visible;
 import dev.quorate.kernel.output.VisibleOutput;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.ClosedByInterruptException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -38,32 +29,36 @@ public final class StandardStreams {
 
     /** @param environment provides {@code COLUMNS}, {@code TERM} and {@code NO_COLOR} */
     public static Streams open(Map<String, String> environment) {
-        InputStream in = new BufferedInputStream(new Input());
+        return open(environment, new OwnDescriptors());
+    }
+
+    /** The same streams over {@code files}, which may be those of another process. */
+    public static Streams open(Map<String, String> environment, Descriptors files) {
+        InputStream in = new BufferedInputStream(files.input());
         boolean asEtcdctl = EtcdctlMode.isOn(environment);
-        Surface ofTerminal = asEtcdctl ? Surface.PIPE : Surface.terminal(() -> columns(environment));
-        Surface surface = isTerminal(1) ? ofTerminal : Surface.PIPE;
-        OutputStream out =
-                new BufferedOutputStream(new PipeAware(new FileOutputStream(FileDescriptor.out)), BUFFER_BYTES);
+        Surface ofTerminal = asEtcdctl ? Surface.PIPE : Surface.terminal(() -> columns(environment, files));
+        Surface surface = files.isTerminal(1) ? ofTerminal : Surface.PIPE;
+        OutputStream out = new BufferedOutputStream(new PipeAware(files.output()), BUFFER_BYTES);
         if (surface.terminal()) {
             Palette colours = Palette.of(environment);
             out = new VisibleOutput(out, () -> Thread.currentThread().isInterrupted(), colours);
         }
         boolean redraws =
                 !asEtcdctl && !environment.getOrDefault("TERM", "dumb").startsWith("dumb");
-        ErrorTalk error = new ErrorTalk(ofTerminal, redraws);
+        ErrorTalk error = new ErrorTalk(files, ofTerminal, redraws);
         return new Streams(
                 in,
                 out,
                 error,
                 surface,
                 asEtcdctl
-                        ? new EtcdctlQuestions(in, out, isTerminal(0))
-                        : new StreamQuestions(in, isTerminal(0), error.status));
+                        ? new EtcdctlQuestions(in, out, files)
+                        : new StreamQuestions(in, files.isTerminal(0), error.status, files));
     }
 
     /** Whether standard input is a terminal. */
     public static boolean inputIsTerminal() {
-        return isTerminal(0);
+        return new OwnDescriptors().isTerminal(0);
     }
 
     /** How many bytes of standard input the system has that nobody has read yet. */
@@ -75,38 +70,9 @@ public final class StandardStreams {
         }
     }
 
-    /** Checks the name of the device, because Java can only check standard input and output together. */
-    private static boolean isTerminal(int descriptor) {
-        Path link = Path.of("/proc/self/fd/" + descriptor);
-        if (!Files.isSymbolicLink(link)) {
-            return isTerminalByTest(descriptor);
-        }
-        try {
-            String device = Files.readSymbolicLink(link).toString();
-            return device.startsWith("/dev/pts/") || device.startsWith("/dev/tty") || device.equals("/dev/console");
-        } catch (IOException e) {
-            return isTerminalByTest(descriptor);
-        }
-    }
-
-    /** For systems without {@code /proc}. */
-    private static boolean isTerminalByTest(int descriptor) {
-        try {
-            Process test = new ProcessBuilder("test", "-t", String.valueOf(descriptor))
-                    .inheritIO()
-                    .start();
-            return test.waitFor() == 0;
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
     /** The width from the environment, otherwise from the terminal itself; unlimited if neither is known. */
-    private static int columns(Map<String, String> environment) {
-        String said = Optional.ofNullable(environment.get("COLUMNS")).orElseGet(StandardStreams::terminalColumns);
+    private static int columns(Map<String, String> environment, Descriptors files) {
+        String said = Optional.ofNullable(environment.get("COLUMNS")).orElseGet(() -> terminalColumns(files));
         try {
             int columns = Integer.parseInt(said);
             return columns > 0 ? columns : Integer.MAX_VALUE;
@@ -116,48 +82,23 @@ public final class StandardStreams {
     }
 
     /** Asks the terminal, because shells do not export {@code COLUMNS}. */
-    private static String terminalColumns() {
-        try {
-            Process size = new ProcessBuilder("stty", "size")
-                    .redirectInput(new File("/dev/tty"))
-                    .start();
-            String said = new String(size.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            return said.substring(said.indexOf(' ') + 1);
-        } catch (IOException e) {
-            return "";
-        }
-    }
-
-    /** Standard input whose reads end when their thread is interrupted, which only channels support. */
-    private static final class Input extends InputStream {
-        private final InputStream in = Channels.newInputStream(new FileInputStream(FileDescriptor.in).getChannel());
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            try {
-                return in.read(bytes, offset, length);
-            } catch (ClosedByInterruptException e) {
-                throw new OperatorException(Failure.INTERRUPTION, e);
-            }
-        }
+    private static String terminalColumns(Descriptors files) {
+        String size = files.terminalSize();
+        return size.substring(size.indexOf(' ') + 1);
     }
 
     /** Standard error. Write errors are ignored, because nobody may be reading it any more. */
     private static final class ErrorTalk implements Streams.Talk {
-        private final OutputStream error = new FileOutputStream(FileDescriptor.err);
-        private final boolean terminal = isTerminal(2);
+        private final OutputStream error;
+        private final boolean terminal;
         private final Surface surface;
         private final boolean redraws;
         private final StatusRow status = new StatusRow(this::draw);
         private boolean gone;
 
-        ErrorTalk(Surface surface, boolean redraws) {
+        ErrorTalk(Descriptors files, Surface surface, boolean redraws) {
+            this.error = files.error();
+            this.terminal = files.isTerminal(2);
             this.redraws = redraws;
             this.surface = surface;
         }
@@ -213,11 +154,24 @@ public final class StandardStreams {
             try {
                 out.write(bytes, offset, length);
             } catch (IOException e) {
-                if (String.valueOf(e.getMessage()).contains("Broken pipe")) {
-                    throw new BrokenPipeException(e);
-                }
-                throw e;
+                throw unlessBrokenPipe(e);
             }
+        }
+
+        @Override
+        public void flush() throws IOException {
+            try {
+                out.flush();
+            } catch (IOException e) {
+                throw unlessBrokenPipe(e);
+            }
+        }
+
+        private static IOException unlessBrokenPipe(IOException thrown) {
+            if (String.valueOf(thrown.getMessage()).contains("Broken pipe")) {
+                throw new BrokenPipeException(thrown);
+            }
+            return thrown;
         }
     }
 }

@@ -6,11 +6,8 @@ import dev.quorate.kernel.command.EndOfInputException;
 import dev.quorate.kernel.output.RawText;
 import dev.quorate.kernel.output.Visible;
 import java.io.ByteArrayOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /** Reads answers from standard input, typed or piped in. At a terminal the prompt is shown and secrets are hidden. */
@@ -21,15 +18,17 @@ public final class StreamQuestions implements Questions {
     private final InputStream in;
     private final boolean terminal;
     private final StatusRow status;
+    private final Descriptors files;
     private boolean unseen;
 
     /** @param terminal whether standard input is a terminal */
     public StreamQuestions(InputStream in, boolean terminal) {
-        this(in, terminal, new StatusRow(_ -> {}));
+        this(in, terminal, new StatusRow(_ -> {}), new OwnDescriptors());
     }
 
     /** @param status is hidden while a question is open */
-    StreamQuestions(InputStream in, boolean terminal, StatusRow status) {
+    StreamQuestions(InputStream in, boolean terminal, StatusRow status, Descriptors files) {
+        this.files = files;
         this.status = status;
         this.in = in;
         this.terminal = terminal;
@@ -57,13 +56,13 @@ public final class StreamQuestions implements Questions {
         if (!terminal) {
             return readUnicode().toCharArray();
         }
-        TerminalEcho.off();
+        files.echo(false);
         try {
             show(prompt);
             return readUnicode().toCharArray();
         } finally {
             if (!unseen) {
-                TerminalEcho.on();
+                files.echo(true);
             }
             show("\n");
         }
@@ -75,11 +74,11 @@ public final class StreamQuestions implements Questions {
             return () -> {};
         }
         unseen = true;
-        TerminalEcho.off();
+        files.echo(false);
         return () -> {
             unseen = false;
             drop();
-            TerminalEcho.on();
+            files.echo(true);
         };
     }
 
@@ -95,9 +94,8 @@ public final class StreamQuestions implements Questions {
         if (!terminal) {
             return;
         }
-        OutputStream error = new FileOutputStream(FileDescriptor.err);
         try {
-            error.write(Visible.text(text).getBytes(StandardCharsets.UTF_8));
+            files.error().write(Visible.text(text).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new BrokenPipeException(e);
         }

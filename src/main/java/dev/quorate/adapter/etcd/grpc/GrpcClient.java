@@ -102,6 +102,11 @@ final class GrpcClient implements EtcdClient {
     }
 
     @Override
+    public boolean lacksToken() {
+        return calls.authentication().lacksToken();
+    }
+
+    @Override
     public void close() {
         if (root) {
             channels.close();

@@ -122,6 +122,11 @@ final class TokenAuthentication {
         return fetched;
     }
 
+    /** Whether authentication was disabled at the last login. */
+    synchronized boolean lacksToken() {
+        return login != null && login.token.isEmpty();
+    }
+
     /** Lets the next call log in first, because this one got no answer. Behind a proxy, that is the only sign of a restore. */
     synchronized void doubt() {
         if (login != null) {
@@ -135,9 +140,7 @@ final class TokenAuthentication {
      */
     synchronized boolean renewable(CallFailedException failure) {
         boolean stale = REFUSALS_OF_A_TOKEN.stream().anyMatch(failure::says);
-        boolean turnedOn = login != null
-                && login.token.isEmpty()
-                && REFUSALS_WITHOUT_ONE.stream().anyMatch(failure::says);
+        boolean turnedOn = lacksToken() && REFUSALS_WITHOUT_ONE.stream().anyMatch(failure::says);
         return (stale || turnedOn) && discard();
     }
 
