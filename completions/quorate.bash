@@ -397,7 +397,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--prefix=live' '--dest-prefix=live' '--rev=' '--max-txn-ops=' '--dest-cert=file' '--dest-key=file' '--dest-cacert=file' '--dest-user=' '--dest-password=' '1=')
         ;;
     snapshot)
-        words=(save status verify restore hashkv drill inspect ls get diff put-back list copy prune schedule)
+        words=(save status verify restore follow hashkv drill inspect ls get diff put-back list copy prune schedule)
         ;;
     'snapshot save')
         kinds=('1=live')
@@ -412,12 +412,17 @@ _quorate_at() { # what may stand at a place among the command words
         flags=(--data-dir --wal-dir --name --initial-cluster --initial-cluster-token --initial-advertise-peer-urls --skip-hash-check --bump-revision --mark-compacted --initial-memory-map-size)
         kinds=('--data-dir=directory' '--wal-dir=directory' '--name=' '--initial-cluster=' '--initial-cluster-token=' '--initial-advertise-peer-urls=' '--bump-revision=' '--initial-memory-map-size=' '1=live')
         ;;
+    'snapshot follow')
+        flags=(--every --keep --within --forget)
+        kinds=('--every=' '--keep=' '--within=' '1=directory')
+        ;;
     'snapshot hashkv')
         flags=(--rev)
         kinds=('--rev=' '1=live')
         ;;
     'snapshot drill')
-        kinds=('1=live')
+        flags=(--at --rev)
+        kinds=('--at=' '--rev=' '1=live')
         ;;
     'snapshot inspect')
         kinds=('1=live')
@@ -481,8 +486,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
         ;;
     'recover restore')
-        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve --at --rev)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--at=' '--rev=' '1=live' '2=live')
         ;;
     'recover force-new-cluster')
         flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve --from --in-place)

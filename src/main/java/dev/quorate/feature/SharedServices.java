@@ -9,6 +9,8 @@ import dev.quorate.adapter.remote.ssh.SshQuestions;
 import dev.quorate.base.concurrent.Lazy;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.base.time.WorkingClock;
+import dev.quorate.change.backup.ContinuousBackups;
+import dev.quorate.change.backup.SnapshotLocations;
 import dev.quorate.change.binary.EtcdBinaries;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.hosts.ClusterHosts;
@@ -22,6 +24,8 @@ import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.runner.ApiOperationRunner;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.snapshot.RcloneStorage;
+import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.session.ClusterContexts;
 import dev.quorate.session.Connections;
 import dev.quorate.session.ContextStore;
@@ -216,6 +220,20 @@ public final class SharedServices implements AutoCloseable {
                 new ApiOperationRunner.Clusters(home(), clusterHosts()),
                 operationTools(),
                 auditor());
+    }
+
+    /** Finds snapshots here, on hosts and in buckets. */
+    private SnapshotLocations snapshotLocations() {
+        return new SnapshotLocations(
+                new SnapshotFolder(home(), sessions(), clock()),
+                new ClusterChoice(home(), sessions()),
+                settings -> sshHosts().host(settings),
+                remote -> new RcloneStorage(thisMachine(), remote, home()));
+    }
+
+    /** Finds and opens the places of continuous backups. */
+    public ContinuousBackups backups() {
+        return new ContinuousBackups(home(), sessions(), snapshotLocations());
     }
 
     public Passphrases passphrases() {

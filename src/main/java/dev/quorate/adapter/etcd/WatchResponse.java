@@ -7,6 +7,7 @@ import java.util.List;
  * @param canceled whether etcd ended the watch
  * @param compactRevision the oldest revision etcd still has if the watch requested an older one, else 0
  * @param cancelReason why etcd ended the watch, or empty
+ * @param fragment whether the next answer may have more events of the last revision
  */
 public record WatchResponse(
         ResponseHeader header,
@@ -14,7 +15,20 @@ public record WatchResponse(
         boolean created,
         boolean canceled,
         long compactRevision,
-        String cancelReason) {
+        String cancelReason,
+        boolean fragment) {
+
+    /** An answer that is not cut into fragments. */
+    public WatchResponse(
+            ResponseHeader header,
+            List<WatchEvent> events,
+            boolean created,
+            boolean canceled,
+            long compactRevision,
+            String cancelReason) {
+        this(header, events, created, canceled, compactRevision, cancelReason, false);
+    }
+
     public WatchResponse {
         events = List.copyOf(events);
     }

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A snapshot in a folder.
@@ -21,8 +22,15 @@ import java.util.Optional;
  */
 public record KeptSnapshot(Path file, Instant saved, long size, Optional<SnapshotManifest> manifest) {
 
+    private static final Pattern CHANGES = Pattern.compile(".*Z\\.changes(\\.\\d+)?");
+
     public static final Comparator<KeptSnapshot> NEWEST_FIRST =
             Comparator.comparing(KeptSnapshot::saved).reversed().thenComparing(KeptSnapshot::name);
+
+    /** Whether a file has the length of a snapshot. A change file of a continuous backup may have it by chance. */
+    static boolean isSnapshot(String name, long size) {
+        return TrailingDigest.within(size) && !CHANGES.matcher(name).matches();
+    }
 
     /** A file on this machine. */
     public static KeptSnapshot of(Path file) throws IOException {

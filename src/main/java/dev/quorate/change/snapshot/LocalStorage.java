@@ -6,7 +6,7 @@ import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.format.snapshot.SnapshotFaults;
-import dev.quorate.format.snapshot.TrailingDigest;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -16,7 +16,9 @@ import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A directory of snapshots on this machine. */
@@ -28,15 +30,35 @@ public record LocalStorage(Path directory) implements SnapshotStorage {
     }
 
     @Override
-    public List<KeptSnapshot> snapshots() {
+    public Map<String, Long> sizes() {
+        requireDirectory();
+        return SnapshotFaults.reading(directory, () -> {
+            try (Stream<Path> files = Files.list(directory)) {
+                return files.map(Path::toFile).collect(Collectors.toMap(File::getName, File::length));
+            }
+        });
+    }
+
+    @Override
+    public Path fetchAll(List<String> names, Path unused) {
+        return directory;
+    }
+
+    private void requireDirectory() {
         if (!Files.isDirectory(directory)) {
             throw OperatorException.of(ExitCode.IO, "directory " + directory + " does not exist");
         }
+    }
+
+    @Override
+    public List<KeptSnapshot> snapshots() {
+        requireDirectory();
         return SnapshotFaults.reading(directory, () -> {
             List<KeptSnapshot> found = new ArrayList<>();
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    if (TrailingDigest.within(Files.size(file))) {
+                    if (KeptSnapshot.isSnapshot(
+                            file.getFileName().toString(), file.toFile().length())) {
                         found.add(KeptSnapshot.of(file));
                     }
                 }

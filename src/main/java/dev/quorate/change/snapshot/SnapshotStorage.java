@@ -2,6 +2,7 @@ package dev.quorate.change.snapshot;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A directory with snapshots and their manifests: on this machine, on a host, or in storage that rclone reaches. */
@@ -27,6 +28,27 @@ public interface SnapshotStorage {
     void store(Path file, String name) throws InterruptedException;
 
     void delete(String name) throws InterruptedException;
+
+    /**
+     * The size of each file in bytes, by its name, whether it is a snapshot or not.
+     *
+     * @throws OperatorException if the directory cannot be read
+     */
+    Map<String, Long> sizes() throws InterruptedException;
+
+    /**
+     * Like {@link #fetch}, for many files whose names have only letters, digits, dots and dashes. Those that do not exist are
+     * left out.
+     *
+     * @return the directory on this machine that has them: this one, or {@code directory}
+     */
+    Path fetchAll(List<String> names, Path directory) throws InterruptedException;
+
+    default void delete(List<String> names) throws InterruptedException {
+        for (String name : names) {
+            delete(name);
+        }
+    }
 
     default List<KeptSnapshot> newestFirst() throws InterruptedException {
         return snapshots().stream().sorted(KeptSnapshot.NEWEST_FIRST).toList();

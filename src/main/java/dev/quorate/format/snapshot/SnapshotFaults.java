@@ -40,7 +40,7 @@ public final class SnapshotFaults {
         }
     }
 
-    static OperatorException damaged(Path file, DamagedException thrown) {
+    public static OperatorException damaged(Path file, DamagedException thrown) {
         Failure failure = new Failure(
                 file + " " + thrown.what(), "use another snapshot, and check it with snapshot verify", ExitCode.ERROR);
         return new OperatorException(failure, thrown);

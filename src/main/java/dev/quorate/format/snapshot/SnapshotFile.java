@@ -132,6 +132,17 @@ public record SnapshotFile(Path path) {
         });
     }
 
+    /** The revision that a member with this data reports, which after a compaction may be above {@link #newestRevision}. */
+    public long currentRevision() {
+        return SnapshotFaults.reading(path, () -> {
+            try (BoltDatabase database = open()) {
+                StoredRevisions stored = new StoredRevisions();
+                database.skim("key", stored);
+                return stored.current();
+            }
+        });
+    }
+
     /** Checks the SHA-256 if there is one: a copy from a data directory has none. */
     public void requireUnchanged() {
         if (SnapshotFaults.reading(path, () -> TrailingDigest.within(Files.size(path)))) {

@@ -84,7 +84,8 @@ final class Responses {
                 response.getCreated(),
                 response.getCanceled(),
                 response.getCompactRevision(),
-                response.getCancelReason());
+                response.getCancelReason(),
+                response.getFragment());
     }
 
     static Member member(io.etcd.jetcd.api.Member member) {

@@ -1,6 +1,8 @@
 package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.backup.SnapshotName;
+import dev.quorate.change.backup.Span;
 import dev.quorate.change.snapshot.KeptSnapshot;
 import dev.quorate.change.snapshot.LocalStorage;
 import dev.quorate.change.snapshot.SnapshotManifest;
@@ -16,8 +18,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The snapshots in a folder, newest first. */
-record KeptSnapshotsView(SnapshotStorage storage, List<KeptSnapshot> snapshots) implements View {
+/**
+ * The snapshots in a folder, newest first.
+ *
+ * @param spans of the continuous backup in the folder
+ * @param caption lines about continuous backups
+ */
+record KeptSnapshotsView(SnapshotStorage storage, List<KeptSnapshot> snapshots, List<Span> spans, List<String> caption)
+        implements View {
+
+    KeptSnapshotsView(SnapshotStorage storage, List<KeptSnapshot> snapshots) {
+        this(storage, snapshots, List.of(), List.of());
+    }
 
     private static final List<String> COLUMNS =
             List.of("name", "saved", "cluster", "member", "revision", "size", "remarks");
@@ -34,6 +46,11 @@ record KeptSnapshotsView(SnapshotStorage storage, List<KeptSnapshot> snapshots) 
                 .put("size", snapshot.size());
         revision(snapshot).ifPresent(revision -> fields.put("revision", revision));
         snapshot.manifest().ifPresent(manifest -> fields.put("manifest", manifest.tree()));
+        SnapshotName.parse(snapshot.name())
+                .flatMap(name -> spans.reversed().stream()
+                        .filter(span -> !span.from().isAfter(name.saved()))
+                        .findFirst())
+                .ifPresent(span -> fields.put("span", SpansView.tree(span)));
         return fields.build();
     }
 
@@ -45,7 +62,11 @@ record KeptSnapshotsView(SnapshotStorage storage, List<KeptSnapshot> snapshots) 
     @Override
     public Table table() {
         return Table.leftAligned(COLUMNS, snapshots.stream().map(this::row).toList())
-                .withExpendable(List.of("remarks", "member", "cluster"));
+                .withExpendable(
+                        spans.isEmpty()
+                                ? List.of("remarks", "member", "cluster")
+                                : List.of("remarks", "member", "cluster", "saved", "revision"))
+                .withCaption(String.join("\n", caption));
     }
 
     /** Those that are saved before a change have no manifest. On this machine, a few pages of the file tell. */
@@ -81,6 +102,7 @@ record KeptSnapshotsView(SnapshotStorage storage, List<KeptSnapshot> snapshots) 
     @Override
     public void lines(LineSink out) {
         table().writeLines(out);
+        caption.forEach(out::line);
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.snapshot.WorkDirectory;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.store.HistoryHash;
 import dev.quorate.kernel.output.ByteSize;

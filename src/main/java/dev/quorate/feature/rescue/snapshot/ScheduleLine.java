@@ -6,6 +6,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.TextFile;
 import dev.quorate.change.schedule.ScheduleLayout;
 import dev.quorate.change.schedule.SnapshotSchedule;
+import dev.quorate.change.snapshot.RcloneStorage;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.CompletionKind;

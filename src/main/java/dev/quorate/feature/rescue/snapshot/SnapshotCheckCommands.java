@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.change.backup.PointFlags;
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -7,10 +8,9 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import java.util.List;
-import java.util.function.Supplier;
 
 /** {@code snapshot hashkv|drill}: checks the data in a snapshot. */
-record SnapshotCheckCommands(SnapshotFolder folder, Supplier<RestoreDrill> drill) implements CommandGroup {
+record SnapshotCheckCommands(SnapshotFolder folder, BackupCheck check) implements CommandGroup {
 
     private static final Flag<Long> REVISION =
             Flag.value("rev", ValueTypes.INT64, 0L, "maximum revision to hash (0: the newest)");
@@ -31,24 +31,18 @@ record SnapshotCheckCommands(SnapshotFolder folder, Supplier<RestoreDrill> drill
                 SnapshotCommands.command("snapshot drill", "Tests a snapshot by restoring it into a temporary cluster")
                         .details("""
                                 Starts one member on this machine, compares its hash and number of keys with the file, reports
-                                the time and deletes the member. Only this console can connect to it. Needs no cluster, and no
-                                password if authentication was on.
+                                the time and deletes the member. Only this console can connect to it. Needs no cluster, and no password if authentication was on. Of a continuous backup, it checks
+                                every file and restores the latest point, or only restores the chosen one.
 
                                   snapshot drill backup.db
                                 """)
-                        .arguments(SnapshotCommands.FILE)
-                        .runsUnlessDryRun(this::drill));
+                        .arguments(SnapshotCommands.FILE_OR_PLACE)
+                        .flags(PointFlags.AT, PointFlags.REVISION)
+                        .runsUnlessDryRun(line -> check.drill(line, line.get(SnapshotCommands.FILE_OR_PLACE))));
     }
 
     private void hash(Invocation line) {
         line.print(new HistoryHashView(
                 folder.existing(line.get(SnapshotCommands.FILE)).historyHash(line.get(REVISION))));
-    }
-
-    private void drill(Invocation line) throws InterruptedException {
-
-        RestoreDrillView result = drill.get().run(folder.existing(line.get(SnapshotCommands.FILE)), line::note);
-        line.print(result);
-        result.requirePassed();
     }
 }

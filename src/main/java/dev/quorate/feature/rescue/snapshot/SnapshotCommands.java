@@ -2,7 +2,6 @@ package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.feature.rescue.snapshot.SnapshotRestorer.Prepared;
-import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -27,6 +26,12 @@ public final class SnapshotCommands implements CommandGroup {
     static final Argument<String> FILE = Argument.required(
             "file", ValueTypes.FILE.completing(CompletionKind.SNAPSHOT), "a file that snapshot save wrote");
 
+    static final Argument<String> FILE_OR_PLACE = Argument.required(
+            "file",
+            ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
+            "a file that snapshot save wrote, or the place of a continuous backup");
+
+    private final BackupCheck check;
     private final SnapshotSaver saving;
     private final ManifestWriter manifests;
     private final SnapshotFolder folder;
@@ -36,7 +41,9 @@ public final class SnapshotCommands implements CommandGroup {
             SnapshotSaver saving,
             ManifestWriter manifests,
             SnapshotFolder folder,
-            Supplier<SnapshotRestorer> restoring) {
+            Supplier<SnapshotRestorer> restoring,
+            BackupCheck check) {
+        this.check = check;
         this.saving = saving;
         this.manifests = manifests;
         this.folder = folder;
@@ -70,12 +77,12 @@ public final class SnapshotCommands implements CommandGroup {
                                 folder.existing(line.get(FILE)).inspect().status()))),
                 command("snapshot verify", "Checks that a snapshot is complete and undamaged")
                         .details("""
-                                Needs no cluster.
+                                Needs no cluster. Of a continuous backup, it reads every file and shows what can be restored.
 
                                   snapshot verify backup.db
                                 """)
-                        .arguments(FILE)
-                        .runs(this::verify),
+                        .arguments(FILE_OR_PLACE)
+                        .runs(line -> check.verify(line, line.get(FILE_OR_PLACE))),
                 RestoreLine.declaration()
                         .group(GROUP)
                         .longRunning()
@@ -98,12 +105,6 @@ public final class SnapshotCommands implements CommandGroup {
         Saved saved = saving.save(file, line::note);
         line.print(new SavedView(file.toString(), saved));
         manifests.write(file, saved, line::note);
-    }
-
-    private void verify(Invocation line) {
-        SnapshotFile file = folder.existing(line.get(FILE));
-        String digest = file.checkedDigest();
-        line.print(new VerifiedView(line.get(FILE), digest, file.inspect()));
     }
 
     private void restore(Invocation line) throws InterruptedException {

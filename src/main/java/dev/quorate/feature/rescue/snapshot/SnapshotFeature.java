@@ -11,6 +11,7 @@ import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.change.snapshot.VerifiedSnapshot;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.feature.rescue.snapshot.follow.FollowCommands;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.session.undo.KeyRestore;
@@ -31,22 +32,18 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
     public List<CommandGroup> commands() {
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
         UndoJournal journal = new UndoJournal(shared.home(), shared.sessions(), shared.clock());
+        BackupCheck check = new BackupCheck(
+                shared.backups(),
+                () -> new RestoreDrill(restoring(), shared.clients(), shared.home(), shared.clock()),
+                shared.clock());
         return List.of(
-                new SnapshotCommands(
-                        saving(),
-                        new ManifestWriter(
-                                shared.sessions(),
-                                shared.connections(),
-                                shared.clock(),
-                                new RecordWarnings(shared.home(), shared.sessions(), shared.sizes(), shared.clock())),
-                        folder(),
-                        this::restoring),
-                new SnapshotCheckCommands(
-                        folder(), () -> new RestoreDrill(restoring(), shared.clients(), shared.home(), shared.clock())),
+                new SnapshotCommands(saving(), manifests(), folder(), this::restoring, check),
+                new FollowCommands(shared, (file, note) -> manifests().write(file, saving().save(file, note), note)),
+                new SnapshotCheckCommands(folder(), check),
                 new SnapshotContentCommands(folder()),
                 new SnapshotChangeCommands(
                         shared.connections(), new KeyRestore(shared.connections(), journal), folder()),
-                new SnapshotFolderCommands(locations(choice), new SnapshotCopier(shared.home()), shared.clock()),
+                new SnapshotFolderCommands(shared.backups(), new SnapshotCopier(shared.home()), shared.clock()),
                 new ScheduleCommands(choice, shared::operations, shared::clusterHosts, shared.clock()));
     }
 
@@ -83,12 +80,12 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                 : Stream.empty();
     }
 
-    private SnapshotLocations locations(ClusterChoice choice) {
-        return new SnapshotLocations(
-                folder(),
-                choice,
-                settings -> shared.sshHosts().host(settings),
-                remote -> new RcloneStorage(shared.thisMachine(), remote, shared.home()));
+    private ManifestWriter manifests() {
+        return new ManifestWriter(
+                shared.sessions(),
+                shared.connections(),
+                shared.clock(),
+                new RecordWarnings(shared.home(), shared.sessions(), shared.sizes(), shared.clock()));
     }
 
     /** Without a manifest, the time is that of the file, which may be a copy: only the revision tells what a restore loses. */

@@ -1,6 +1,9 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.change.snapshot.KeptSnapshot;
+import dev.quorate.change.backup.ContinuousBackups;
+import dev.quorate.change.backup.Pruning;
+import dev.quorate.change.backup.SnapshotLocations;
+import dev.quorate.change.snapshot.Retention;
 import dev.quorate.change.snapshot.SnapshotStorage;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
@@ -18,7 +21,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** {@code snapshot list|prune|copy}: manages saved snapshots, here and elsewhere. */
 public final class SnapshotFolderCommands implements CommandGroup {
@@ -37,11 +39,13 @@ public final class SnapshotFolderCommands implements CommandGroup {
             Flag.value("within", ValueTypes.DURATION, Duration.ZERO, "snapshots younger than this stay too: 7d");
 
     private final SnapshotLocations locations;
+    private final SnapshotListing listing;
     private final SnapshotCopier copier;
     private final Clock clock;
 
-    SnapshotFolderCommands(SnapshotLocations locations, SnapshotCopier copier, Clock clock) {
-        this.locations = locations;
+    SnapshotFolderCommands(ContinuousBackups backups, SnapshotCopier copier, Clock clock) {
+        this.locations = backups.locations();
+        this.listing = new SnapshotListing(backups);
         this.copier = copier;
         this.clock = clock;
     }
@@ -49,16 +53,7 @@ public final class SnapshotFolderCommands implements CommandGroup {
     @Override
     public List<CommandSpec> commands() {
         return List.of(
-                command("snapshot list", "Lists saved snapshots, the newest first")
-                        .details("""
-                                With what was known when each was saved. For those in the cluster's directory on this machine,
-                                other commands need only the name. MEMBER: is the directory of that member's schedule.
-
-                                  snapshot list etcd1:
-                                  snapshot list rclone:s3:backups/prod
-                                """)
-                        .arguments(DIRECTORY)
-                        .runs(this::list),
+                list(),
                 command("snapshot copy", "Copies a snapshot to or from a host or S3, and verifies it")
                         .details("""
                                 The manifest is copied too, and no snapshot is overwritten. S3 and other storage need rclone on
@@ -76,7 +71,8 @@ public final class SnapshotFolderCommands implements CommandGroup {
                 command("snapshot prune", "Deletes old snapshots, keeping the newest")
                         .details("""
                                 Shows which, asks, and verifies the newest first. Files without a manifest stay, and so do
-                                snapshots with a higher revision than the newest, as after a loss of data.
+                                snapshots with a higher revision than the newest, as after a loss of data. The
+                                changes of a continuous backup stay as long as a snapshot needs them.
 
                                   snapshot prune --keep 10 --within 7d
                                   snapshot prune rclone:s3:backups/prod --within 30d
@@ -88,15 +84,24 @@ public final class SnapshotFolderCommands implements CommandGroup {
                         .runs(this::prune));
     }
 
+    private CommandSpec list() {
+        return command("snapshot list", "Lists saved snapshots, the newest first")
+                .details("""
+                                With what was known when each was saved. For those in the cluster's directory on this machine,
+                                other commands need only the name. MEMBER: is the directory of that member's schedule.
+                                Below them are the spans that a continuous backup can restore, and its gaps.
+
+                                  snapshot list etcd1:
+                                  snapshot list rclone:s3:backups/prod
+                                """)
+                .arguments(DIRECTORY)
+                .runs(line -> listing.print(line, line.get(DIRECTORY)));
+    }
+
     private static CommandSpec.Builder command(String words, String summary) {
         return CommandSpec.named(words, summary)
                 .group(SnapshotCommands.GROUP)
                 .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
-    }
-
-    private void list(Invocation line) throws InterruptedException {
-        SnapshotStorage storage = locations.directory(line.get(DIRECTORY));
-        line.print(new KeptSnapshotsView(storage, storage.newestFirst()));
     }
 
     private void copy(Invocation line) throws InterruptedException {
@@ -117,15 +122,14 @@ public final class SnapshotFolderCommands implements CommandGroup {
         SnapshotStorage storage = locations.directory(line.get(DIRECTORY));
         Retention retention =
                 new Retention(Math.toIntExact(Math.clamp(line.get(KEEP), 1, 1_000_000)), line.get(WITHIN));
-        List<KeptSnapshot> expired = retention.expired(storage.newestFirst(), clock.instant());
-        String names = expired.stream().map(KeptSnapshot::name).collect(Collectors.joining(", "));
-        if (expired.isEmpty() || line.dryRun()) {
-            line.note(expired.isEmpty() ? "nothing to delete" : "would delete " + names);
+        Pruning pruning = Pruning.of(storage, storage.newestFirst(), retention, clock.instant());
+        if (pruning.isEmpty() || line.dryRun()) {
+            line.note(pruning.isEmpty() ? "nothing to delete" : "would delete " + pruning.text());
             return;
         }
-        new Confirmation(line).of(new Risk.Disruption("will delete " + names));
-        copier.verifyNewest(storage, expired);
-        storage.deleteAll(expired);
-        line.print(new KeptSnapshotsView(storage, expired));
+        new Confirmation(line).of(new Risk.Disruption("will delete " + pruning.text()));
+        copier.verifyNewest(storage, pruning.snapshots());
+        pruning.apply();
+        line.print(new KeptSnapshotsView(storage, pruning.snapshots()));
     }
 }

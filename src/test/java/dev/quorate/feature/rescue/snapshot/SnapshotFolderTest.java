@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.change.snapshot.KeptSnapshot;
 import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.change.snapshot.Retention;
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.change.snapshot.SnapshotManifest;
 import dev.quorate.format.snapshot.SnapshotFile;

@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.backup.PointFlags;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.RunningCluster;
@@ -10,8 +11,6 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.RandomToken;
 import dev.quorate.change.operation.RootCertificate;
-import dev.quorate.change.snapshot.SnapshotFolder;
-import dev.quorate.change.snapshot.VerifiedSnapshot;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Argument;
@@ -31,7 +30,6 @@ import dev.quorate.session.health.MemberState;
 import dev.quorate.session.passphrase.NewPasswordFlags;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +41,7 @@ final class RecoveryCommands implements CommandGroup {
     private static final Argument<String> SNAPSHOT = Argument.required(
             "snapshot",
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
-            "a file that snapshot save wrote, or a copy of member/snap/db");
+            "a file that snapshot save wrote, a copy of member/snap/db, or the place of a continuous backup");
     private static final Flag<Long> BUMP = Flag.value(
             "bump-revision",
             ValueType.of("int", RecoveryCommands::bump),
@@ -97,9 +95,11 @@ final class RecoveryCommands implements CommandGroup {
                             Old data is never deleted. If the command is interrupted, run it again.
 
                               recover restore backup.db
-                              recover restore backup.db prod --host etcd1=10.0.1.1 --without etcd3\
+                              recover restore backup.db prod --host etcd1=10.0.1.1 --without etcd3
+                              recover restore rclone:s3:backups/prod --at 10:42\
                             """)
                         .arguments(SNAPSHOT, ClusterChoice.NAME)
+                        .flags(PointFlags.AT, PointFlags.REVISION)
                         .runs(this::restore),
                 command("recover force-new-cluster", "Rebuilds a cluster from a surviving member")
                         .details("""
@@ -156,9 +156,9 @@ final class RecoveryCommands implements CommandGroup {
     private void restore(Invocation line) throws Exception {
         KnownCluster cluster = onNewHosts(line);
         Recovery recovery = recovery(line, cluster);
-        var folder = new SnapshotFolder(shared.home(), shared.sessions(), shared.clock());
-        VerifiedSnapshot snapshot = VerifiedSnapshot.ofSnapshotOrDatabase(Path.of(folder.resolved(line.get(SNAPSHOT))));
-        run(line, cluster, new RestoreCluster(cluster, snapshot, recovery));
+        try (RestoreSource source = RestoreSource.of(shared, line, line.get(SNAPSHOT), cluster)) {
+            run(line, cluster, new RestoreCluster(cluster, source.snapshot(), recovery, source.origin()));
+        }
     }
 
     private void forceNewCluster(Invocation line) throws Exception {

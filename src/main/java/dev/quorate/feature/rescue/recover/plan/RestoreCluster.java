@@ -16,8 +16,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes a new cluster with the data of a snapshot. */
-record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery recovery) implements RecoveryOperation {
+/**
+ * Makes a new cluster with the data of a snapshot.
+ *
+ * @param origin see {@link RestoreSource}
+ */
+record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery recovery, Optional<String> origin)
+        implements RecoveryOperation {
+
+    RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery recovery) {
+        this(cluster, snapshot, recovery, Optional.empty());
+    }
+
     static final String NAME = "recover restore";
 
     @Override
@@ -73,8 +83,14 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
         }
         List<String> losses = new ArrayList<>();
         losses.add(
-                "all data of %s is replaced by that of %s, revision %d, saved %s; later writes are lost to the cluster, and the old data is moved aside on each host"
-                        .formatted(name, snapshot.file().getFileName(), snapshot.revision(), snapshot.saved()));
+                "all data of %s is replaced by %s; later writes are lost to the cluster, and the old data is moved aside on each host"
+                        .formatted(
+                                name,
+                                origin.orElse("that of %s, revision %d, saved %s"
+                                        .formatted(
+                                                snapshot.file().getFileName(),
+                                                snapshot.revision(),
+                                                snapshot.saved()))));
         if (new SnapshotFile(snapshot.file()).isDatabaseCopy()) {
             losses.add(
                     "the file is a copy of a database: its pages are undamaged, but it has no checksum for its values, and lacks writes that were only in the log");

@@ -1,15 +1,12 @@
-package dev.quorate.feature.rescue.snapshot;
+package dev.quorate.change.snapshot;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
-import dev.quorate.change.snapshot.HostDownload;
-import dev.quorate.change.snapshot.KeptSnapshot;
-import dev.quorate.change.snapshot.SnapshotManifest;
-import dev.quorate.change.snapshot.SnapshotStorage;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,13 +14,17 @@ import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A directory of snapshots on a host that is reached by SSH. */
-record HostStorage(Host host, Path directory) implements SnapshotStorage {
+public record HostStorage(Host host, Path directory) implements SnapshotStorage {
 
     private static final ShellScript LIST = ShellScript.file("list-snapshots", "list the snapshots");
+
+    private static final Pattern SIZE = Pattern.compile("\\G(\\d{1,18}) ([^/\\x00]+)\\x00");
 
     /** A name has no slash, so that a host cannot choose where its file is written on this machine. */
     private static final Pattern ENTRY =
@@ -35,12 +36,38 @@ record HostStorage(Host host, Path directory) implements SnapshotStorage {
     }
 
     @Override
-    public List<KeptSnapshot> snapshots() throws InterruptedException {
+    public Map<String, Long> sizes() throws InterruptedException {
+        requireDirectory();
+        ShellCommand list = ShellCommand.reads(
+                "find", "-L", directory, "-maxdepth", "1", "-type", "f", "-ignore_readdir_race", "-printf", "%s %f\\0");
+        return SIZE.matcher(host.run(list.called("list " + directory)).orThrow().text())
+                .results()
+                .collect(Collectors.toMap(
+                        file -> file.group(2), file -> Long.valueOf(file.group(1)), (first, _) -> first));
+    }
+
+    @Override
+    public Path fetchAll(List<String> names, Path local) throws InterruptedException {
+        for (Path file : host.files()
+                .stats(names.stream().map(directory::resolve).toList())
+                .keySet()) {
+            fetch(file.getFileName().toString(), local);
+        }
+        return local;
+    }
+
+    private void requireDirectory() throws InterruptedException {
         if (host.files().stat(directory).isEmpty()) {
             throw OperatorException.of(ExitCode.IO, "directory " + location("") + " does not exist");
         }
+    }
+
+    @Override
+    public List<KeptSnapshot> snapshots() throws InterruptedException {
+        requireDirectory();
         return ENTRY.matcher(host.run(LIST.reads(directory)).orThrow().text())
                 .results()
+                .filter(entry -> KeptSnapshot.isSnapshot(entry.group(1), Long.parseLong(entry.group(2))))
                 .map(entry -> KeptSnapshot.of(
                         directory.resolve(entry.group(1)),
                         Instant.ofEpochSecond(Long.parseLong(entry.group(3))),

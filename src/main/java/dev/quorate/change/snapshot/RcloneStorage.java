@@ -1,4 +1,4 @@
-package dev.quorate.feature.rescue.snapshot;
+package dev.quorate.change.snapshot;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,12 +8,9 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.snapshot.KeptSnapshot;
-import dev.quorate.change.snapshot.SnapshotManifest;
-import dev.quorate.change.snapshot.SnapshotStorage;
 import dev.quorate.format.snapshot.SnapshotFaults;
-import dev.quorate.format.snapshot.TrailingDigest;
 import dev.quorate.session.QuorateHome;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -22,9 +19,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,9 +31,9 @@ import java.util.stream.Stream;
  *
  * @param remote as rclone names it: {@code REMOTE:PATH}
  */
-record RcloneStorage(Host here, String remote, QuorateHome home) implements SnapshotStorage {
+public record RcloneStorage(Host here, String remote, QuorateHome home) implements SnapshotStorage {
 
-    static final String PREFIX = "rclone:";
+    public static final String PREFIX = "rclone:";
 
     /** Only configured remotes: rclone's connection strings would put secrets into command lines. */
     private static final Pattern LOCATION = Pattern.compile(PREFIX + "(\\w[\\w.+@ -]*:\\P{Cntrl}*)");
@@ -44,7 +43,7 @@ record RcloneStorage(Host here, String remote, QuorateHome home) implements Snap
     private static final int NO_PROGRAM = 127;
 
     /** The {@code REMOTE:PATH} in {@code rclone:REMOTE:PATH}; empty for any other word. */
-    static Optional<String> remoteIn(String word) {
+    public static Optional<String> remoteIn(String word) {
         return Optional.of(LOCATION.matcher(word)).filter(Matcher::matches).map(parts -> parts.group(1));
     }
 
@@ -61,7 +60,7 @@ record RcloneStorage(Host here, String remote, QuorateHome home) implements Snap
             rclone("copy", "--max-depth=1", "--max-size=64k", "--include=*.json", remote, manifests.path())
                     .orThrow();
             for (KeptSnapshot file : files()) {
-                if (TrailingDigest.within(file.size())) {
+                if (KeptSnapshot.isSnapshot(file.name(), file.size())) {
                     Optional<SnapshotManifest> manifest = manifest(
                                     manifests.path().resolve(file.manifestName()))
                             .filter(found -> found.size() == file.size());
@@ -126,17 +125,54 @@ record RcloneStorage(Host here, String remote, QuorateHome home) implements Snap
         rclone("deletefile", path(name)).orThrow();
     }
 
+    @Override
+    public Map<String, Long> sizes() throws InterruptedException {
+        return files().stream().collect(Collectors.toMap(KeptSnapshot::name, KeptSnapshot::size, Math::max));
+    }
+
+    @Override
+    public Path fetchAll(List<String> names, Path directory) throws InterruptedException {
+        withNames(names, command("copy", "--files-from-raw=-", "--no-traverse", "--transfers=16", remote, directory));
+        return directory;
+    }
+
+    @Override
+    public void delete(List<String> names) throws InterruptedException {
+        withNames(names, command("delete", "--files-from-raw=-", "--no-traverse", remote));
+    }
+
+    private void withNames(List<String> names, ShellCommand command) throws InterruptedException {
+        if (!names.isEmpty()) {
+            run(command.withInput(String.join("\n", names).getBytes(StandardCharsets.UTF_8)))
+                    .orThrow();
+        }
+    }
+
+    /** Stores a small file, which never reaches the disk of this machine. Gives up soon if the storage is silent. */
+    public void store(byte[] content, String name) throws InterruptedException {
+        run(command("rcat", "--timeout=30s", "--streaming-upload-cutoff=" + (content.length + 1) + "B", path(name))
+                        .withInput(content))
+                .orThrow();
+    }
+
     private String path(String name) {
         return remote.endsWith("/") || remote.endsWith(":") ? remote + name : remote + "/" + name;
     }
 
     private CommandResult rclone(Object... arguments) throws InterruptedException {
+        return run(command(arguments));
+    }
+
+    private ShellCommand command(Object... arguments) {
         Object[] words = Stream.concat(
                         Stream.of("rclone", "--quiet", "--retries=1", "--low-level-retries=3", "--contimeout=10s"),
                         Stream.of(arguments))
                 .toArray();
-        CommandResult result =
-                here.run(ShellCommand.changes("env", words).within(LIMIT).called("use " + PREFIX + remote));
+        return ShellCommand.changes("env", words).within(LIMIT).called("use " + PREFIX + remote);
+    }
+
+    private CommandResult run(ShellCommand command) throws InterruptedException {
+        CommandResult result = here.run(command);
         if (result.status() == NO_PROGRAM) {
             throw OperatorException.of(
                     ExitCode.ERROR,

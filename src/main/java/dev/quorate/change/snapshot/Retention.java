@@ -1,6 +1,5 @@
-package dev.quorate.feature.rescue.snapshot;
+package dev.quorate.change.snapshot;
 
-import dev.quorate.change.snapshot.KeptSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,10 +13,10 @@ import java.util.Map;
  *
  * @param newest how many to keep of each cluster, at least 1
  */
-record Retention(int newest, Duration age) {
+public record Retention(int newest, Duration age) {
 
     /** The snapshots to delete. A file without a manifest is kept, because {@code snapshot save} may not have written it. */
-    List<KeptSnapshot> expired(List<KeptSnapshot> newestFirst, Instant now) {
+    public List<KeptSnapshot> expired(List<KeptSnapshot> newestFirst, Instant now) {
         Map<List<String>, Long> revisions = new HashMap<>();
         Map<List<String>, Integer> kept = new HashMap<>();
         List<KeptSnapshot> expired = new ArrayList<>();

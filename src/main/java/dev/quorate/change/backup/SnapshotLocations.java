@@ -1,4 +1,4 @@
-package dev.quorate.feature.rescue.snapshot;
+package dev.quorate.change.backup;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ssh.SshSettings;
@@ -9,8 +9,10 @@ import dev.quorate.change.node.HostSettings;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.schedule.ScheduleLayout;
 import dev.quorate.change.schedule.ScheduleStatus;
+import dev.quorate.change.snapshot.HostStorage;
 import dev.quorate.change.snapshot.KeptSnapshot;
 import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.change.snapshot.RcloneStorage;
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.change.snapshot.SnapshotStorage;
 import dev.quorate.format.snapshot.SnapshotFaults;
@@ -31,7 +33,7 @@ import java.util.regex.Pattern;
  *
  * @param hosts connects to a host by SSH
  */
-record SnapshotLocations(
+public record SnapshotLocations(
         SnapshotFolder folder,
         ClusterChoice clusters,
         Function<SshSettings, Host> hosts,
@@ -40,18 +42,18 @@ record SnapshotLocations(
     private static final Pattern REMOTE = Pattern.compile("([^/]+):(.*)");
 
     /** A snapshot and where it is. */
-    record Found(SnapshotStorage storage, KeptSnapshot snapshot) {
-        String location() {
+    public record Found(SnapshotStorage storage, KeptSnapshot snapshot) {
+        public String location() {
             return storage.location(snapshot.name());
         }
     }
 
     /** The directory that {@code word} names, else that of the cluster in use on this machine. */
-    SnapshotStorage directory(Optional<String> word) throws InterruptedException {
+    public SnapshotStorage directory(Optional<String> word) throws InterruptedException {
         return word.isPresent() ? directory(word.get()) : new LocalStorage(folder.created());
     }
 
-    private SnapshotStorage directory(String word) throws InterruptedException {
+    public SnapshotStorage directory(String word) throws InterruptedException {
         if (word.startsWith(RcloneStorage.PREFIX)) {
             return rclone.apply(RcloneStorage.remoteIn(word)
                     .orElseThrow(() -> OperatorException.of(
@@ -119,7 +121,7 @@ record SnapshotLocations(
      *
      * @throws OperatorException if there is none
      */
-    Found snapshot(String word) throws InterruptedException {
+    public Found snapshot(String word) throws InterruptedException {
         Path local = Path.of(folder.resolved(word));
         if (Files.isRegularFile(local)) {
             return new Found(

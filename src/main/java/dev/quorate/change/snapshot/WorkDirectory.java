@@ -1,4 +1,4 @@
-package dev.quorate.feature.rescue.snapshot;
+package dev.quorate.change.snapshot;
 
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.format.snapshot.SnapshotFaults;
@@ -16,12 +16,12 @@ import java.util.stream.Stream;
  * A private directory for copies of a snapshot, which is deleted when it is closed. It is not in {@code /tmp}, which is often
  * too small for a database.
  */
-record WorkDirectory(Path path) implements AutoCloseable {
+public record WorkDirectory(Path path) implements AutoCloseable {
 
     private static final Pattern OWNER = Pattern.compile("(\\d{1,18})-\\d+");
 
     /** Creates one, and deletes those of consoles that were killed. */
-    static WorkDirectory in(QuorateHome home) {
+    public static WorkDirectory in(QuorateHome home) {
         Path parent = home.clusters().resolveSibling("tmp").toAbsolutePath();
         try {
             PrivateFiles.createFolder(parent);

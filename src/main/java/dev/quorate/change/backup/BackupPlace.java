@@ -1,0 +1,230 @@
+package dev.quorate.change.backup;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.PointInTime;
+import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.format.bolt.BoltDatabase;
+import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.changes.RebuiltSnapshot;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.QuorateHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The place of a continuous backup, as it was when it was opened. Closing it deletes all copies that it made. */
+public final class BackupPlace implements AutoCloseable {
+
+    /** Later than any change. */
+    private static final Instant END_OF_TIME = Instant.parse("9999-01-01T00:00:00Z");
+
+    private final PlaceFiles files;
+    private final List<Series> series;
+
+    /**
+     * A snapshot that was made of a place.
+     *
+     * @param base when the snapshot was saved that it has its users and roles from
+     * @param warnings about damaged snapshots, in place of which an older one was used
+     */
+    public record Rebuilt(SnapshotFile file, Instant base, List<String> warnings) {}
+
+    /** @throws OperatorException if {@code storage} cannot be read */
+    public BackupPlace(SnapshotStorage storage, QuorateHome home) throws InterruptedException {
+        this.series = Series.among(storage.sizes().keySet());
+        this.files = new PlaceFiles(storage, home);
+    }
+
+    /** As an operator types it. */
+    public String location() {
+        return files.storage().location("");
+    }
+
+    /** Whether no follower has ever saved anything here. */
+    public boolean isEmpty() {
+        return series.isEmpty();
+    }
+
+    /** Where the newest series ends; empty if there is none, or if none of its change files can be read. */
+    public Optional<SeriesEnd> end() throws InterruptedException {
+        return isEmpty() ? Optional.empty() : reader(series.getLast()).end();
+    }
+
+    /** The newest series, if there is one. */
+    public Optional<Series> newest() {
+        return isEmpty() ? Optional.empty() : Optional.of(series.getLast());
+    }
+
+    /** What can be restored, from the names of the files and the ends of the series. */
+    public PlaceSurvey survey() throws InterruptedException {
+        return new SpanFinder(files, false).survey(series);
+    }
+
+    /** What can be restored, from reading every file. */
+    public PlaceSurvey verify() throws InterruptedException {
+        requireBackup();
+        return new SpanFinder(files, true).survey(series);
+    }
+
+    /** @throws OperatorException if there is no backup, or a file at its end is damaged or missing */
+    public RestorePoint latest() throws InterruptedException {
+        requireBackup();
+        RestorePoint point = new PointFinder(reader(series.getLast())).at(END_OF_TIME);
+        if (series.size() == 1) {
+            return point;
+        }
+        return reader(series.get(series.size() - 2))
+                .end()
+                .map(SeriesEnd::position)
+                .filter(before -> before.revision() > point.revision())
+                .map(before -> point.warning("the cluster had lost data by then: the backup also has "
+                        + RestorePoint.text(before.revision(), before.complete())))
+                .orElse(point);
+    }
+
+    /**
+     * The state at {@code time}, without any change that was made later. After the end of the backup it is the latest one, with
+     * a warning.
+     *
+     * @throws OperatorException if {@code time} is before the backup or in a gap, or a file is damaged or missing
+     */
+    public RestorePoint at(Instant time) throws InterruptedException {
+        requireBackup();
+        List<Series> begun = series.stream()
+                .filter(each -> !each.first().saved().isAfter(time))
+                .toList();
+        if (begun.isEmpty()) {
+            SnapshotName first = series.getFirst().first();
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "%s has nothing from %s: it begins with %s"
+                            .formatted(
+                                    location(),
+                                    PointInTime.text(time),
+                                    RestorePoint.text(first.revision(), first.saved())),
+                    "choose a later time, or --rev " + first.revision());
+        }
+        PointFinder finder = new PointFinder(reader(begun.getLast()));
+        RestorePoint point = finder.at(time);
+        if (point.moment().equals(time) || !finder.reachedEnd()) {
+            return point;
+        }
+        if (begun.getLast().equals(series.getLast())) {
+            return point.warning(
+                    "the backup ends at " + PointInTime.text(point.moment()) + ", before the time that was asked for");
+        }
+        SnapshotName after = series.get(series.indexOf(begun.getLast()) + 1).first();
+        throw OperatorException.of(
+                ExitCode.ERROR,
+                "%s has a gap at %s: before it is %s, and after it %s"
+                        .formatted(
+                                location(),
+                                PointInTime.text(time),
+                                point.text(),
+                                RestorePoint.text(after.revision(), after.saved())),
+                "choose one of them: --at %s or --at %s".formatted(point.moment(), after.saved()));
+    }
+
+    /**
+     * The state at {@code revision}, from the newest series that has it.
+     *
+     * @throws OperatorException if none has it, or a file is damaged or missing
+     */
+    public RestorePoint atRevision(long revision) throws InterruptedException {
+        requireBackup();
+        for (Series each : series.reversed()) {
+            Optional<RestorePoint> found = each.first().revision() <= revision
+                    ? new PointFinder(reader(each)).atRevision(revision)
+                    : Optional.empty();
+            if (found.isPresent()) {
+                return found.get();
+            }
+        }
+        throw OperatorException.of(
+                ExitCode.ERROR,
+                "%s does not have revision %d; it has %s"
+                        .formatted(
+                                location(),
+                                revision,
+                                survey().spans().stream()
+                                        .map(span -> span.firstRevision() + " to " + span.lastRevision())
+                                        .collect(Collectors.joining(", "))),
+                "snapshot list " + Quoting.of(location()) + " shows their times");
+    }
+
+    /**
+     * Makes a snapshot with the keys at {@code point}, without their history. The file exists until this place is closed.
+     *
+     * @throws OperatorException if a file that is needed is damaged or missing
+     */
+    public Rebuilt snapshot(RestorePoint point) throws InterruptedException {
+        SeriesReader reader = reader(series.stream()
+                .filter(each -> each.id().equals(point.series()))
+                .findFirst()
+                .orElseThrow());
+        List<String> problems = new ArrayList<>();
+        for (SnapshotName base : bases(reader.series(), point)) {
+            try {
+                SnapshotFile file = files.verified(base);
+                return new Rebuilt(
+                        rebuild(file, ChangeChain.of(reader, base, point.revision()), point), base.saved(), problems);
+            } catch (DamagedException e) {
+                problems.add(e.what());
+            }
+        }
+        throw OperatorException.of(
+                ExitCode.ERROR,
+                (problems.isEmpty() ? reader.missingSnapshot() : String.join("\n", problems)) + "\n"
+                        + verify().latest(),
+                "put a copy of the file there, or choose another point: snapshot verify " + Quoting.of(location())
+                        + " shows all");
+    }
+
+    /** The best first. Users and roles change without a new revision, so one that was saved after the point comes last. */
+    private static List<SnapshotName> bases(Series series, RestorePoint point) {
+        return series.snapshots().reversed().stream()
+                .filter(snapshot -> snapshot.revision() <= point.revision())
+                .sorted(Comparator.comparing(snapshot -> snapshot.saved().isAfter(point.moment())))
+                .toList();
+    }
+
+    private SnapshotFile rebuild(SnapshotFile base, ChangeChain changes, RestorePoint point) {
+        Path target = files.work().resolve("revision-" + point.revision() + ".db");
+        try (BoltDatabase database = base.open()) {
+            Files.deleteIfExists(target);
+            RebuiltSnapshot.write(database, changes, point.revision(), target);
+            return new SnapshotFile(target);
+        } catch (DamagedException e) {
+            throw SnapshotFaults.damaged(base.path(), e);
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(target, e);
+        }
+    }
+
+    private SeriesReader reader(Series one) {
+        return new SeriesReader(files, one);
+    }
+
+    private void requireBackup() {
+        if (isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    location() + " has no continuous backup",
+                    "name a place that snapshot follow writes to, or a snapshot file");
+        }
+    }
+
+    @Override
+    public void close() {
+        files.close();
+    }
+}

@@ -1,0 +1,45 @@
+package dev.quorate.change.backup;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.PointInTime;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import java.time.Clock;
+import java.util.Optional;
+
+/** The flags that choose a point of a continuous backup. */
+public final class PointFlags {
+
+    public static final Flag<Optional<PointInTime>> AT = Flag.optional(
+            "at",
+            ValueTypes.TIME,
+            "with a continuous backup: the time to go back to, such as 10:42 or '20m ago' (default: the latest)");
+    public static final Flag<Optional<Long>> REVISION =
+            Flag.optional("rev", ValueTypes.INT64, "with a continuous backup: the revision to go back to");
+
+    private PointFlags() {}
+
+    public static RestorePoint point(Values line, BackupPlace place, Clock clock) throws InterruptedException {
+        if (line.given(AT) && line.given(REVISION)) {
+            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "--at and --rev exclude each other", "use one of them");
+        }
+        Optional<PointInTime> time = line.get(AT);
+        if (time.isPresent()) {
+            return place.at(time.get().instant(clock));
+        }
+        Optional<Long> revision = line.get(REVISION);
+        return revision.isPresent() ? place.atRevision(revision.get()) : place.latest();
+    }
+
+    /** @throws OperatorException if one is given, although {@code word} is not the place of a continuous backup */
+    public static void requireNone(Values line, String word) {
+        if (line.given(AT) || line.given(REVISION)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--at and --rev need a continuous backup, and " + word + " has none",
+                    "name a place that snapshot follow writes to, or leave them out");
+        }
+    }
+}

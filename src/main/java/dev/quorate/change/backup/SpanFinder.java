@@ -1,0 +1,119 @@
+package dev.quorate.change.backup;
+
+import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.changes.BackupPosition;
+import dev.quorate.format.changes.ChangeFileSummary;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the spans of a place. */
+final class SpanFinder {
+
+    /** How many change files are fetched at once. */
+    private static final int AT_ONCE = 32;
+
+    private final PlaceFiles place;
+    private final boolean thorough;
+    private final List<Span> spans = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+    private String gap = "";
+
+    /** @param thorough whether to read every file, and not only those at which the names show an end */
+    SpanFinder(PlaceFiles place, boolean thorough) {
+        this.place = place;
+        this.thorough = thorough;
+    }
+
+    PlaceSurvey survey(List<Series> all) throws InterruptedException {
+        for (Series series : all) {
+            SeriesReader reader = new SeriesReader(place, series);
+            gap = reader.end()
+                    .map(end -> end.header().gap())
+                    .filter(text -> !text.isEmpty())
+                    .orElse("a new series was begun");
+            follow(reader, usableSnapshots(reader));
+        }
+        return new PlaceSurvey(List.copyOf(spans), List.copyOf(problems));
+    }
+
+    private Deque<SnapshotName> usableSnapshots(SeriesReader reader) throws InterruptedException {
+        Series series = reader.series();
+        series.missing().forEach(name -> problems.add(reader.location(name.text()) + " is missing"));
+        if (series.snapshots().isEmpty() && series.missing().isEmpty()) {
+            problems.add(reader.missingSnapshot());
+        }
+        Deque<SnapshotName> usable = new ArrayDeque<>();
+        for (SnapshotName name : series.snapshots()) {
+            try {
+                if (thorough) {
+                    place.discardCopies();
+                    place.verified(name);
+                }
+                usable.add(name);
+            } catch (DamagedException e) {
+                problems.add(e.what());
+            }
+        }
+        return usable;
+    }
+
+    /** Each run of files that continue each other makes a span, from the first snapshot within it. */
+    private void follow(SeriesReader reader, Deque<SnapshotName> snapshots) throws InterruptedException {
+        Series series = reader.series();
+        if (!series.files().isEmpty()
+                && !snapshots.isEmpty()
+                && snapshots.getFirst().revision() < series.name(0).after()) {
+            problems.add(reader.missing(series.name(0).number() - 1));
+        }
+        int begin = 0;
+        for (int index = 0; index < series.files().size(); index++) {
+            if (thorough && index % AT_ONCE == 0) {
+                place.discardCopies();
+                place.fetch(series.files()
+                        .subList(index, Math.min(index + AT_ONCE, series.files().size())));
+            }
+            if (thorough || !isFollowedByItsSuccessor(series, index)) {
+                ChangeFileSummary read = reader.read(index, Optional.empty());
+                reader.problemAfter(index, read).ifPresent(problems::add);
+                if (!reader.continues(index, read)) {
+                    Instant to = read.position()
+                            .map(BackupPosition::complete)
+                            .orElse(series.name(index).begun());
+                    addRun(snapshots, series.name(begin).after(), reader.lastRevision(index, read), to);
+                    begin = index + 1;
+                }
+            }
+        }
+        addRun(snapshots, Long.MAX_VALUE, Long.MAX_VALUE, Instant.EPOCH);
+    }
+
+    private static boolean isFollowedByItsSuccessor(Series series, int index) {
+        return index + 1 < series.files().size()
+                && series.name(index + 1).number() == series.name(index).number() + 1;
+    }
+
+    private void addRun(Deque<SnapshotName> snapshots, long after, long last, Instant to) {
+        while (!snapshots.isEmpty() && snapshots.getFirst().revision() < after) {
+            SnapshotName alone = snapshots.removeFirst();
+            add(alone, alone.revision(), alone.saved());
+        }
+        if (!snapshots.isEmpty() && snapshots.getFirst().revision() <= last) {
+            add(snapshots.getFirst(), last, to);
+            snapshots.removeIf(snapshot -> snapshot.revision() <= last);
+        }
+    }
+
+    private void add(SnapshotName first, long last, Instant to) {
+        spans.add(new Span(
+                first.revision(),
+                first.saved(),
+                last,
+                to.isAfter(first.saved()) ? to : first.saved(),
+                spans.isEmpty() ? "" : gap));
+        gap = "changes are missing";
+    }
+}

@@ -1,0 +1,107 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.base.time.PointInTime;
+import dev.quorate.change.backup.BackupPlace;
+import dev.quorate.change.backup.ContinuousBackups;
+import dev.quorate.change.backup.PointFlags;
+import dev.quorate.change.backup.RestorePoint;
+import dev.quorate.change.backup.SeriesEnd;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.kernel.command.Invocation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The snapshot that {@code recover restore} uses: a file, or one that is made of a continuous backup. That one stays in the
+ * cluster's directory as long as an interrupted recovery needs it.
+ *
+ * @param origin where it is from, to follow "replaced by"; empty for a file
+ */
+record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<String> origin)
+        implements AutoCloseable {
+
+    static RestoreSource of(SharedServices shared, Invocation line, String word, KnownCluster cluster)
+            throws InterruptedException {
+        ContinuousBackups backups = shared.backups();
+        if (!backups.isPlace(word)) {
+            Path file = Path.of(backups.locations().folder().resolved(word));
+            VerifiedSnapshot snapshot = VerifiedSnapshot.ofSnapshotOrDatabase(file);
+            PointFlags.requireNone(line, word);
+            return new RestoreSource(cluster, snapshot, Optional.empty());
+        }
+        try (BackupPlace place = backups.open(word)) {
+            RestorePoint point = PointFlags.point(line, place, shared.clock());
+            Path file = folder(cluster)
+                    .resolve("revision-%d-%d.db"
+                            .formatted(point.revision(), point.series().toEpochMilli()));
+            BackupPlace.Rebuilt rebuilt = place.snapshot(point);
+            rebuilt.warnings().forEach(warning -> line.note("warning: " + warning + "; an older snapshot is used"));
+            if (!isOnRecord(cluster, file) || !Files.exists(file)) {
+                keep(rebuilt.file().path(), file);
+            }
+            VerifiedSnapshot snapshot = VerifiedSnapshot.of(file);
+            List<String> parts = new ArrayList<>(List.of("that of " + place.location() + ", " + point.text()));
+            givenUp(place, point).ifPresent(line::note);
+            parts.addAll(point.warnings());
+            if (!point.cluster().isEmpty()
+                    && !point.cluster().equals(cluster.spec().name())) {
+                parts.add("the backup is from " + point.cluster());
+            }
+            if (snapshot.authentication()) {
+                parts.add("users, passwords and roles are those of " + PointInTime.text(rebuilt.base()));
+            }
+            return new RestoreSource(cluster, snapshot, Optional.of(String.join("; ", parts)));
+        }
+    }
+
+    /** Not part of the plan, whose hash must not change while the follower goes on. */
+    private static Optional<String> givenUp(BackupPlace place, RestorePoint point) throws InterruptedException {
+        boolean newest = place.newest()
+                .filter(series -> series.id().equals(point.series()))
+                .isPresent();
+        return place.end()
+                .map(SeriesEnd::position)
+                .filter(end -> !newest || end.revision() > point.revision())
+                .map(end -> "going back to %s gives up %s, up to %s"
+                        .formatted(
+                                point.text(),
+                                newest ? end.revision() - point.revision() + " later revisions" : "the later series",
+                                PointInTime.text(end.complete())));
+    }
+
+    private static Path folder(KnownCluster cluster) {
+        return cluster.home().directory().toAbsolutePath().resolve("restore");
+    }
+
+    private static void keep(Path rebuilt, Path file) {
+        try {
+            PrivateFiles.createFolder(file.resolveSibling(""));
+            Files.move(rebuilt, file, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(file, e);
+        }
+    }
+
+    private static boolean isOnRecord(KnownCluster cluster, Path file) {
+        return RecoveryRecord.read(cluster.home())
+                .flatMap(record -> record.request().snapshot())
+                .equals(Optional.of(file));
+    }
+
+    @Override
+    public void close() {
+        Path file = snapshot.file().toAbsolutePath();
+        if (file.startsWith(folder(cluster)) && !isOnRecord(cluster, file)) {
+            RecoveryRecord.delete(file);
+        }
+    }
+}

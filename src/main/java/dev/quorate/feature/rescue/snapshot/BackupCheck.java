@@ -1,0 +1,66 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.change.backup.BackupPlace;
+import dev.quorate.change.backup.ContinuousBackups;
+import dev.quorate.change.backup.PlaceSurvey;
+import dev.quorate.change.backup.PointFlags;
+import dev.quorate.change.backup.RestorePoint;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.kernel.command.Invocation;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Checks a snapshot file or a continuous backup. */
+record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Clock clock) {
+
+    void verify(Invocation line, String word) throws InterruptedException {
+        if (!backups.isPlace(word)) {
+            SnapshotFile file = backups.locations().folder().existing(word);
+            String digest = file.checkedDigest();
+            line.print(new VerifiedView(word, digest, file.inspect()));
+            return;
+        }
+        try (BackupPlace place = backups.open(word)) {
+            verify(line, place);
+        }
+    }
+
+    private static void verify(Invocation line, BackupPlace place) throws InterruptedException {
+        PlaceSurvey survey = place.verify();
+        line.print(new SpansView(survey));
+        survey.requireWhole();
+    }
+
+    /** Without a chosen point, every file of a place must be whole. */
+    void drill(Invocation line, String word) throws InterruptedException {
+        if (!backups.isPlace(word)) {
+            SnapshotFile file = backups.locations().folder().existing(word);
+            PointFlags.requireNone(line, word);
+            drill(line, file);
+            return;
+        }
+        try (BackupPlace place = backups.open(word)) {
+            if (!line.given(PointFlags.AT) && !line.given(PointFlags.REVISION)) {
+                PlaceSurvey survey = place.verify();
+                new SpansView(new PlaceSurvey(survey.spans(), List.of()))
+                        .lines(place.location())
+                        .forEach(line::note);
+                survey.requireWhole();
+            }
+            RestorePoint point = PointFlags.point(line, place, clock);
+            BackupPlace.Rebuilt rebuilt = place.snapshot(point);
+            Stream.concat(point.warnings().stream(), rebuilt.warnings().stream())
+                    .forEach(text -> line.note("warning: " + text));
+            line.note("made a snapshot of " + point.text());
+            drill(line, rebuilt.file());
+        }
+    }
+
+    private void drill(Invocation line, SnapshotFile file) throws InterruptedException {
+        RestoreDrillView result = drill.get().run(file, line::note);
+        line.print(result);
+        result.requirePassed();
+    }
+}

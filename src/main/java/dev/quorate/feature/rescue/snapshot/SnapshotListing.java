@@ -1,0 +1,51 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.backup.BackupPlace;
+import dev.quorate.change.backup.ContinuousBackups;
+import dev.quorate.change.backup.PlaceSurvey;
+import dev.quorate.change.backup.Span;
+import dev.quorate.change.snapshot.KeptSnapshot;
+import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.kernel.command.Invocation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the snapshots of a directory, with the spans of its continuous backup. */
+record SnapshotListing(ContinuousBackups backups) {
+
+    /** Without {@code directory}, also the spans of the known places of the cluster in use. */
+    void print(Invocation line, Optional<String> directory) throws InterruptedException {
+        SnapshotStorage storage = backups.locations().directory(directory);
+        List<KeptSnapshot> snapshots = storage.newestFirst();
+        List<String> caption = new ArrayList<>();
+        List<Span> spans = List.of();
+        try (BackupPlace place = new BackupPlace(storage, backups.home())) {
+            if (!place.isEmpty()) {
+                PlaceSurvey survey = place.survey();
+                spans = survey.spans();
+                caption.addAll(new SpansView(survey).lines(place.location()));
+            }
+        }
+        for (String known : directory.isEmpty() ? backups.known().all() : List.<String>of()) {
+            if (!known.equals(storage.location(""))) {
+                caption.addAll(spansOf(known));
+            }
+        }
+        line.print(new KeptSnapshotsView(storage, snapshots, spans, caption));
+    }
+
+    private List<String> spansOf(String known) throws InterruptedException {
+        try (BackupPlace place = backups.open(known)) {
+            return new SpansView(place.survey()).lines(known);
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return List.of("warning: cannot read the continuous backup in " + known + ": "
+                    + e.failure().what());
+        }
+    }
+}

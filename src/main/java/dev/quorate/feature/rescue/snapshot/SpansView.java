@@ -1,0 +1,63 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.base.time.PointInTime;
+import dev.quorate.change.backup.PlaceSurvey;
+import dev.quorate.change.backup.Span;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.TableView;
+import dev.quorate.kernel.output.Tree;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The spans of a continuous backup, the oldest first. */
+record SpansView(PlaceSurvey survey) implements TableView {
+
+    @Override
+    public Tree tree() {
+        return Tree.array(survey.spans().stream().map(SpansView::tree).toList());
+    }
+
+    static Tree tree(Span span) {
+        return Tree.fields()
+                .put("from", span.from().toString())
+                .put("to", span.to().toString())
+                .put("firstRevision", span.firstRevision())
+                .put("lastRevision", span.lastRevision())
+                .put("gapBefore", span.gap())
+                .build();
+    }
+
+    @Override
+    public Table table() {
+        return Table.leftAligned(
+                List.of("from", "to", "revisions", "gap before it"),
+                survey.spans().stream()
+                        .map(span -> List.of(
+                                PointInTime.text(span.from()),
+                                PointInTime.text(span.to()),
+                                span.firstRevision() + " to " + span.lastRevision(),
+                                span.gap()))
+                        .toList());
+    }
+
+    /** The same as text, to go below the snapshots of {@code place}. */
+    List<String> lines(String place) {
+        List<String> lines = new ArrayList<>(List.of("continuous backup in " + place + " can restore:"));
+        for (Span span : survey.spans()) {
+            if (!span.gap().isEmpty()) {
+                lines.add("  gap: " + span.gap());
+            }
+            lines.add("  %s to %s, revisions %d to %d"
+                    .formatted(
+                            PointInTime.text(span.from()),
+                            PointInTime.text(span.to()),
+                            span.firstRevision(),
+                            span.lastRevision()));
+        }
+        if (survey.spans().isEmpty()) {
+            lines.add("  nothing");
+        }
+        survey.problems().forEach(problem -> lines.add("warning: " + problem));
+        return lines;
+    }
+}

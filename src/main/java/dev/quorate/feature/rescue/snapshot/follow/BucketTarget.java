@@ -1,0 +1,75 @@
+package dev.quorate.feature.rescue.snapshot.follow;
+
+import dev.quorate.base.files.Sha256;
+import dev.quorate.change.backup.ChangeFileName;
+import dev.quorate.change.snapshot.RcloneStorage;
+import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.change.snapshot.WorkDirectory;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Storage that rclone reaches, in which nothing can be appended. Each write is a piece of its own. A complete file is uploaded
+ * once more as a whole and its pieces are deleted, or a week would leave 150,000 objects to list and fetch.
+ */
+final class BucketTarget implements FollowTarget {
+
+    private final RcloneStorage storage;
+    private final Map<ChangeFileName, SortedMap<Long, byte[]>> pieces = new HashMap<>();
+
+    BucketTarget(RcloneStorage storage) {
+        this.storage = storage;
+    }
+
+    @Override
+    public String place() {
+        return RcloneStorage.PREFIX + storage.remote().replaceFirst("(?<![:/])/+$", "");
+    }
+
+    @Override
+    public SnapshotStorage storage() {
+        return storage;
+    }
+
+    @Override
+    public Path lock() {
+        byte[] digest = Sha256.digest().digest(place().getBytes(StandardCharsets.UTF_8));
+        return storage.home()
+                .directory()
+                .resolve("backups")
+                .resolve(HexFormat.of().formatHex(digest) + ".follower");
+    }
+
+    @Override
+    public void append(ChangeFileName file, long offset, byte[] bytes) throws InterruptedException {
+        storage.store(bytes, file.piece(offset));
+        pieces.computeIfAbsent(file, _ -> new TreeMap<>()).put(offset, bytes);
+    }
+
+    @Override
+    public void complete(ChangeFileName file, long offset, byte[] bytes) throws InterruptedException {
+        SortedMap<Long, byte[]> uploaded = pieces.getOrDefault(file, Collections.emptySortedMap());
+        ByteBuffer whole = ByteBuffer.allocate(Math.toIntExact(offset + bytes.length));
+        uploaded.headMap(offset).values().forEach(whole::put);
+        storage.store(whole.put(bytes).array(), file.text());
+        storage.delete(uploaded.keySet().stream().map(file::piece).toList());
+        pieces.remove(file);
+    }
+
+    @Override
+    public Path draft(WorkDirectory work) {
+        return work.path().resolve("snapshot.db");
+    }
+
+    @Override
+    public void keep(Path draft, String name) throws InterruptedException {
+        storage.store(draft, name);
+    }
+}

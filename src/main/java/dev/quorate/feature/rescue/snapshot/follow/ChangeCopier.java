@@ -1,0 +1,93 @@
+package dev.quorate.feature.rescue.snapshot.follow;
+
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.backup.FollowerPace;
+import dev.quorate.change.backup.Series;
+import dev.quorate.format.changes.ChangeBatch;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes what a feed has received, at the pace of the place. */
+record ChangeCopier(
+        FollowTarget target, ChangeFeed feed, SnapshotTimer timer, ChangeFileWriter writer, FollowerTools tools) {
+
+    /** Time for the watch to show that the cluster continues the saved changes. */
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(400);
+
+    /**
+     * Returns when it is interrupted and has saved the rest.
+     *
+     * @param begun is run after the first write
+     */
+    void run(Runnable begun) throws InterruptedException {
+        try {
+            copy(FIRST_PAUSE, true);
+            begun.run();
+            copyAll();
+        } catch (InterruptedException _) {
+            stop();
+        } catch (OperatorException e) {
+            if (!Thread.interrupted() && e.failure().exitCode() != ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            stop();
+        }
+    }
+
+    private void copyAll() throws InterruptedException {
+        FollowerPace pace = FollowerPace.in(target.place());
+        long written = System.nanoTime();
+        long begun = written;
+        while (true) {
+            timer.startIfDue();
+            Duration pause = pace.changes().minusNanos(System.nanoTime() - begun);
+            begun = System.nanoTime() + Math.max(0, pause.toNanos());
+            if (copy(pause, begun - written >= pace.heartbeat().toNanos())) {
+                written = System.nanoTime();
+            }
+            begun = Math.min(begun, System.nanoTime());
+        }
+    }
+
+    /** Returns whether it has written. What was received before a failure is saved before that is thrown. */
+    private boolean copy(Duration pause, boolean heartbeat) throws InterruptedException {
+        feed.received().await(pause);
+        Optional<RuntimeException> failure = feed.received().failure();
+        ChangeBatch batch = feed.take(timer.newest().access());
+        boolean needed = !batch.isHeartbeat() || (heartbeat && failure.isEmpty());
+        if (needed && writer.write(batch)) {
+            requireOwnSeries();
+        }
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+        return needed;
+    }
+
+    /** A bucket accepts writes whatever has happened to the files before them. */
+    private void requireOwnSeries() throws InterruptedException {
+        List<Series> all = Series.among(target.storage().sizes().keySet());
+        if (all.isEmpty()
+                || all.getLast().files().isEmpty()
+                || !all.getLast().files().getLast().name().equals(writer.file())) {
+            throw OperatorException.of(ExitCode.ERROR, "somebody else has written to " + target.place());
+        }
+        if (!all.getLast().reachesItsEnd()) {
+            timer.hurry();
+        }
+    }
+
+    /** Writes on another thread: the interruption that has just woken this one may still close the next file that it opens. */
+    private void stop() throws InterruptedException {
+        ChangeBatch last = feed.take(timer.newest().access());
+        feed.close();
+        new ParallelWork(1).all(List.of(last), batch -> {
+            writer.stop(batch);
+            return batch;
+        });
+        tools.note().accept("stopped after revision " + last.position().revision());
+    }
+}

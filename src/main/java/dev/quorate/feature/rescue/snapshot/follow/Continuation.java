@@ -1,0 +1,48 @@
+package dev.quorate.feature.rescue.snapshot.follow;
+
+import dev.quorate.change.backup.ChangeFileName;
+import dev.quorate.change.backup.Series;
+import dev.quorate.change.backup.SeriesEnd;
+import dev.quorate.change.backup.SnapshotName;
+import dev.quorate.format.changes.BackupPosition;
+import java.util.Optional;
+
+/**
+ * Where a follower goes on.
+ *
+ * @param last the series, the number of its last change file or 0, and the last revision that is saved
+ * @param gap see {@link ChangeHeader#gap}
+ * @param whole whether the newest snapshot leads to that revision
+ */
+record Continuation(
+        SeriesSnapshots.Taken snapshot, ChangeFileName last, BackupPosition position, String gap, boolean whole) {
+
+    /** At the first snapshot of a series. */
+    static Continuation after(SeriesSnapshots.Taken snapshot, String gap) {
+        SnapshotName name = snapshot.name();
+        return new Continuation(
+                snapshot,
+                new ChangeFileName(name.series(), 0, name.revision(), name.saved()),
+                new BackupPosition(name.revision(), name.series(), BackupPosition.UNKNOWN, snapshot.access()),
+                gap,
+                true);
+    }
+
+    /** @throws GapException if the series cannot be continued */
+    static Continuation of(Series series, Optional<SeriesEnd> found) {
+        if (series.snapshots().isEmpty()) {
+            throw new GapException("the snapshots before it were missing");
+        }
+        SeriesEnd end = found.orElseThrow(() -> new GapException("no change file before it could be read"));
+        ChangeFileName last = series.files().getLast().name();
+        return new Continuation(
+                new SeriesSnapshots.Taken(
+                        series.snapshots().getLast(),
+                        end.header().clusterId(),
+                        end.position().access()),
+                new ChangeFileName(series.id(), last.number(), end.position().revision(), last.begun()),
+                end.position(),
+                end.header().gap(),
+                series.reachesItsEnd() && end.problem().isEmpty());
+    }
+}

@@ -1,0 +1,77 @@
+package dev.quorate.feature.rescue.snapshot.follow;
+
+import dev.quorate.change.snapshot.Retention;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import java.time.Duration;
+import java.util.List;
+
+/** The command {@code snapshot follow}. */
+public record FollowCommands(SharedServices shared, SnapshotSaving saving) implements CommandGroup {
+
+    private static final Argument<String> PLACE = Argument.required(
+            "place",
+            ValueTypes.TEXT.named("place").completing(CompletionKind.DIRECTORY),
+            "DIRECTORY or rclone:REMOTE:PATH");
+    private static final Flag<Duration> EVERY = Flag.value(
+            "every",
+            ValueType.of("duration", FollowCommands::interval),
+            Duration.ofHours(1),
+            "time between two snapshots");
+    private static final Flag<Integer> KEEP = Flag.value(
+            "keep", ValueTypes.COUNT, 24, "how many of the newest snapshots stay, with the changes after them");
+    private static final Flag<Duration> WITHIN =
+            Flag.value("within", ValueTypes.DURATION, Duration.ZERO, "snapshots younger than this stay too: 7d");
+    private static final Flag<Boolean> FORGET =
+            Flag.bool("forget", "saves nothing, and makes status, doctor and recover stop checking this place");
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("snapshot follow", "Saves a snapshot and then every change, until it is stopped")
+                        .group("Snapshots")
+                        .longRunning()
+                        .answeredByMembers()
+                        .details("""
+                        A continuous backup: recover restore can go back to any time or revision in it. It continues where the
+                        place ends, outlasts failures of the cluster and of the place, and deletes old snapshots with their
+                        changes. From then on, status and doctor fail if it has stopped. With authentication it needs the role
+                        root. snapshot schedule --continuous installs it on a host.
+
+                          snapshot follow backups/prod
+                          snapshot follow rclone:s3:backups/prod --every 6h --within 7d
+                          snapshot follow --forget backups/prod
+                        """)
+                        .arguments(PLACE)
+                        .flags(EVERY, KEEP, WITHIN, FORGET)
+                        .runs(this::follow));
+    }
+
+    private void follow(Invocation line) throws InterruptedException {
+        FollowLine following = new FollowLine(shared, saving);
+        if (line.get(FORGET)) {
+            following.forget(line, line.get(PLACE));
+            return;
+        }
+        following.follow(
+                line,
+                line.get(PLACE),
+                new FollowSettings(line.get(EVERY), new Retention(line.get(KEEP), line.get(WITHIN))));
+    }
+
+    private static Duration interval(String word) throws BadValueException {
+        Duration every = ValueTypes.DURATION.parse(word);
+        if (every.toSeconds() < 1) {
+            throw new BadValueException("must be at least 1s");
+        }
+        return every;
+    }
+}

@@ -1,0 +1,106 @@
+package dev.quorate.feature.rescue.snapshot.follow;
+
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.change.backup.KnownPlaces;
+import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.change.snapshot.RcloneStorage;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.session.Session;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+
+/** Runs a line of {@code snapshot follow}. */
+record FollowLine(SharedServices shared, SnapshotSaving saving) {
+
+    /** A directory is created only now: one that disappears later may be a disk that is no longer mounted. */
+    void follow(Invocation line, String word, FollowSettings settings) throws InterruptedException {
+        Supplier<FollowTarget> targets = targets(word);
+        if (line.dryRun()) {
+            line.note("would save a snapshot and all later changes to "
+                    + targets.get().place());
+            return;
+        }
+        Session session = shared.sessions().current();
+        shared.connections().client().keys().range(RangeRequest.HEALTH);
+        if (targets.get() instanceof DirectoryTarget target) {
+            create(target.directory());
+        }
+        FollowerTools tools = new FollowerTools(
+                () -> under(session, shared.connections()::client),
+                session.shownName(),
+                (file, note) -> under(session, () -> {
+                    saving.save(file, note);
+                    return file;
+                }),
+                shared.home(),
+                shared.clock(),
+                line::note);
+        new Follower(targets, settings, tools, shared.backups().known()::add).run();
+    }
+
+    void forget(Invocation line, String word) throws InterruptedException {
+        KnownPlaces known = shared.backups().known();
+        String place = known.all().contains(word) ? word : targets(word).get().place();
+        if (!known.all().contains(place)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    place + " is not a known place of "
+                            + shared.sessions().current().shownName(),
+                    known.all().isEmpty()
+                            ? "there is nothing to forget"
+                            : "there are: " + String.join(", ", known.all()));
+        }
+        if (!line.dryRun()) {
+            known.remove(place::equals);
+        }
+        line.note((line.dryRun() ? "would forget " : "forgot ") + place + "; its files stay");
+    }
+
+    private Supplier<FollowTarget> targets(String word) throws InterruptedException {
+        if (word.isEmpty() || word.chars().anyMatch(Character::isISOControl)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the place is empty or has a control character",
+                    "name a directory or rclone:REMOTE:PATH");
+        }
+        return switch (shared.backups().locations().directory(word)) {
+            case LocalStorage local ->
+                () -> new DirectoryTarget(local.directory().toAbsolutePath().normalize());
+            case RcloneStorage bucket -> () -> new BucketTarget(bucket);
+            default ->
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "a follower cannot write to a directory of another host",
+                        "let it run on a member's host with snapshot schedule --continuous, or use an sftp remote of rclone");
+        };
+    }
+
+    private static void create(Path directory) {
+        try {
+            PrivateFiles.createFolder(directory);
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(directory, e);
+        }
+    }
+
+    /** Other threads do not have the session of the line. */
+    private <T> T under(Session session, Callable<T> work) {
+        try {
+            return shared.sessions().under(session, work);
+        } catch (InterruptedException e) {
+            throw new OperatorException(Failure.INTERRUPTION, e);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.quorate.feature.rescue.snapshot.follow;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.LockFile;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.change.backup.FollowerPace;
+import dev.quorate.change.backup.SeriesEnd;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.session.QuorateHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Keeps a second follower out of a place. A directory is locked. A bucket cannot be, so there a follower of another machine is
+ * known by its recent writes.
+ *
+ * @param follower see {@link ChangeHeader#follower}
+ */
+record PlaceClaim(FollowTarget target, LockFile lock, String follower) implements AutoCloseable {
+
+    private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+
+    /** @throws OperatorException if another follower has the lock */
+    static PlaceClaim take(FollowTarget target, QuorateHome home) {
+        Path file = target.lock();
+        try {
+            String follower = Files.readString(HOST_NAME).strip() + ":" + home.directory();
+            LockFile lock =
+                    LockFile.tryTake(file).orElseThrow(() -> taken(target, "another follower", "stop it first"));
+            return new PlaceClaim(target, lock, follower);
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(file, e);
+        }
+    }
+
+    void requireNoOtherFollower(SeriesEnd end, Instant now) {
+        Duration silence = FollowerPace.in(target.place()).silence();
+        boolean running =
+                !end.stopped() && end.position().complete().plus(silence).isAfter(now);
+        if (target instanceof BucketTarget
+                && running
+                && !end.header().follower().equals(follower)) {
+            throw taken(
+                    target,
+                    "the follower of " + end.header().follower(),
+                    "stop it first; if it was killed, wait for " + DurationText.text(silence));
+        }
+    }
+
+    private static OperatorException taken(FollowTarget target, String who, String hint) {
+        return OperatorException.of(
+                ExitCode.ERROR, who + " is writing to " + target.place(), "choose another place, or " + hint);
+    }
+
+    @Override
+    public void close() {
+        try {
+            lock.close();
+        } catch (IOException e) {
+            throw new OperatorException(
+                    Failure.of(ExitCode.IO, "cannot unlock " + target.place() + ": " + e.getMessage()), e);
+        }
+    }
+}

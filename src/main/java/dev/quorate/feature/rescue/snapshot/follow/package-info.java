@@ -1,0 +1,11 @@
+/**
+ * {@code snapshot follow}: saves a snapshot, and then every change that a watch reports.
+ *
+ * <p>The follower keeps no state of its own. After any failure it does what it does after {@code kill -9}: it reads where the
+ * place ends, and watches from there. So etcd's history is its only buffer, nothing piles up in memory or on a member's disk, and
+ * the way back from a failure is the one that every start takes. What has been compacted meanwhile is a gap.
+ */
+@NullMarked
+package dev.quorate.feature.rescue.snapshot.follow;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,123 @@
+package dev.quorate.feature.rescue.snapshot.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.change.backup.BackupPlace;
+import dev.quorate.change.backup.RestorePoint;
+import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import dev.quorate.testing.etcd.EtcdServer;
+import dev.quorate.testing.etcd.Shell;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Restores points of generated histories with etcd's own tool, and compares them with what jetcd read at that time. */
+class PointInTimeIT {
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_7})
+    void restoresTheKeysAsTheyWere(String version) throws Exception {
+        compare(version, 1, 2);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_5_OLD, EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7
+            })
+    void restoresTwentyRandomPointsOnEachRelease(String version) throws Exception {
+        compare(version, version.hashCode(), 20);
+    }
+
+    private void compare(String version, long seed, int points) throws Exception {
+        LocalStorage place = new LocalStorage(directory.resolve("place"));
+        Map<GeneratedHistory.State, Instant> states = generate(version, seed, points, place);
+
+        try (BackupPlace opened = new BackupPlace(place, new QuorateHome(directory))) {
+            assertThat(opened.verify().problems()).isEmpty();
+            assertThat(opened.verify().spans()).hasSize(1);
+            for (var state : states.entrySet()) {
+                RestorePoint point = opened.atRevision(state.getKey().revision());
+                assertThat(opened.at(state.getValue()).revision()).isEqualTo(point.revision());
+                compare(version, opened.snapshot(point).file().path(), state.getKey());
+            }
+        }
+    }
+
+    /** Returns each state with a time at which the follower had it. */
+    private Map<GeneratedHistory.State, Instant> generate(String version, long seed, int points, LocalStorage place)
+            throws Exception {
+        Map<GeneratedHistory.State, Instant> states = new LinkedHashMap<>();
+        Random random = new Random(seed);
+        try (EtcdCluster etcd = EtcdCluster.of(version).start();
+                GeneratedHistory history = new GeneratedHistory(etcd, seed)) {
+            etcd.awaitVersions();
+            history.change(100);
+            List<String> flags = Stream.concat(etcd.etcdctlFlags().stream(), Stream.of("--every=6s"))
+                    .toList();
+            try (RunningFollower follower = new RunningFollower(directory.resolve("home"), place, flags)) {
+                while (states.size() < points) {
+                    history.change(20 + random.nextInt(80));
+                    GeneratedHistory.State state = history.state();
+                    follower.awaitRevision(state.revision());
+                    states.put(state, Instant.now());
+                    if (random.nextBoolean()) {
+                        history.compact(state.revision() - random.nextInt(3));
+                    }
+                }
+                history.change(10);
+            }
+        }
+        return states;
+    }
+
+    private static void compare(String version, Path snapshot, GeneratedHistory.State expected) throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(version)
+                        .before(cluster -> restore(version, snapshot, cluster))
+                        .start();
+                GeneratedHistory restored = new GeneratedHistory(etcd, 0)) {
+            assertThat(restored.state()).isEqualTo(expected);
+            for (long lease : expected.leases()) {
+                assertThat(restored.grantedTtl(lease))
+                        .as("60 if it ended before it was asked for")
+                        .isIn(GeneratedHistory.TTL, 60L);
+                restored.revoke(lease);
+            }
+            assertThat(restored.state().leases()).isEmpty();
+
+            restored.change(20);
+            restored.compact(restored.state().revision());
+            assertThat(restored.put("after", "the restore")).isGreaterThan(expected.revision());
+        }
+    }
+
+    static void restore(String version, Path snapshot, EtcdCluster cluster) {
+        EtcdServer server = cluster.server(0);
+        Path tool = version.equals(EtcdBinaries.V3_4) ? EtcdBinaries.etcdctl(version) : EtcdBinaries.etcdutl(version);
+        Shell.run(
+                cluster.directory(),
+                List.of(
+                        tool.toString(),
+                        "snapshot",
+                        "restore",
+                        snapshot.toString(),
+                        "--data-dir=" + server.dataDirectory(),
+                        "--name=" + server.name(),
+                        "--initial-cluster=" + server.name() + "=" + server.peerUrl(),
+                        "--initial-advertise-peer-urls=" + server.peerUrl()));
+    }
+}

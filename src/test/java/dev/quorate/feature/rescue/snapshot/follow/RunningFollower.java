@@ -1,0 +1,80 @@
+package dev.quorate.feature.rescue.snapshot.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.backup.BackupPlace;
+import dev.quorate.change.backup.SeriesEnd;
+import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.testing.Waits;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/** {@code snapshot follow} on a thread of the test. */
+final class RunningFollower implements AutoCloseable {
+
+    private final SnapshotStorage place;
+    private final QuorateHome home;
+    private final CompletableFuture<Program.Result> result = new CompletableFuture<>();
+    private final Thread thread;
+
+    /** Returns when the follower has begun a change file. */
+    RunningFollower(Path home, SnapshotStorage place, List<String> flags) {
+        this.place = place;
+        this.home = new QuorateHome(home);
+        List<String> line = new ArrayList<>(List.of("snapshot", "follow", place.location("")));
+        line.addAll(flags);
+        Instant start = Instant.now();
+        thread = Daemons.start("follower", () -> result.complete(program(home).run(line.toArray(String[]::new))));
+        await("the first write", end -> end.position().complete().isAfter(start));
+    }
+
+    /** It waits for a busy member longer than usual. */
+    static Program program(Path home) {
+        return new Program(home).with("ETCDCTL_DIAL_TIMEOUT", "20s").with("ETCDCTL_COMMAND_TIMEOUT", "20s");
+    }
+
+    BackupPlace open() throws InterruptedException {
+        return new BackupPlace(place, home);
+    }
+
+    void awaitRevision(long revision) {
+        await("revision " + revision, end -> end.position().revision() == revision);
+    }
+
+    void await(String what, Predicate<SeriesEnd> condition) {
+        Waits.await(what)
+                .pollInterval(Duration.ofMillis(place instanceof LocalStorage ? 50 : 1000))
+                .ignoreException(OperatorException.class)
+                .until(() -> {
+                    assertThat(result.getNow(null)).as("the follower's result").isNull();
+                    try (BackupPlace opened = open()) {
+                        return opened.end().filter(condition).isPresent();
+                    }
+                });
+    }
+
+    /** Presses Ctrl-C, and returns its messages. */
+    String stop() {
+        close();
+        assertThat(result.join().status()).as("%s", result.join()).isZero();
+        return String.join("\n", result.join().error());
+    }
+
+    @Override
+    public void close() {
+        if (!result.isDone()) {
+            thread.interrupt();
+        }
+        Waits.await("the end of the follower").until(result::isDone);
+    }
+}
