@@ -1,6 +1,7 @@
 package dev.quorate;
 
 import dev.quorate.base.concurrent.Lazy;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.console.completion.script.CompletionCommands;
 import dev.quorate.console.condition.ConditionCommands;
@@ -13,9 +14,13 @@ import dev.quorate.console.history.History;
 import dev.quorate.console.history.HistoryCommands;
 import dev.quorate.console.jobs.JobCommands;
 import dev.quorate.console.jobs.Jobs;
+import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.SafeText;
+import dev.quorate.console.line.Scan;
+import dev.quorate.console.line.SourceText;
+import dev.quorate.console.line.Word;
 import dev.quorate.console.recording.MemberIdReplacer;
 import dev.quorate.console.recording.Recording;
 import dev.quorate.console.recording.RecordingCommands;
@@ -46,6 +51,7 @@ import dev.quorate.session.NamedMembers;
 import dev.quorate.session.health.HealthProbe;
 import dev.quorate.session.passphrase.SudoSecrets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
@@ -86,6 +92,34 @@ final class ConsoleWiring {
         this.versions = versions;
         this.every = new EveryCommands(binder, executor, shared.clock());
         this.completion = new CompletionWiring(shared, binder, features);
+    }
+
+    /**
+     * A console for a program that runs only {@code line}. If that is a {@link FrequentCommand}, written out and valid, it has
+     * the commands of only one feature: declaring all takes a tenth of the line's time. Otherwise it is this one.
+     */
+    ConsoleWiring forLine(List<String> line) {
+        return FrequentCommand.in(line)
+                .flatMap(command -> forLine(line, command))
+                .orElse(this);
+    }
+
+    private Optional<ConsoleWiring> forLine(List<String> line, FrequentCommand command) {
+        List<Feature> needed = features.stream().filter(command::isDeclaredBy).toList();
+        ConsoleWiring small = new ConsoleWiring(shared, questions, needed, versions, jobs);
+        List<Word> before = SourceText.ofArguments(line).words().subList(0, command.positionIn(line));
+        try {
+            boolean runs = Scan.areGlobalOptions(before)
+                    && small.binder()
+                            .bind(SourceText.ofArguments(line))
+                            .command()
+                            .words()
+                            .equals(command.words());
+            return runs ? Optional.of(small) : Optional.empty();
+        } catch (BindException | OperatorException _) {
+            // The console with all commands reports it, and may know better what was meant.
+            return Optional.empty();
+        }
     }
 
     private List<CommandSpec> commands() {

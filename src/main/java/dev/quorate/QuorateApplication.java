@@ -1,5 +1,6 @@
 package dev.quorate;
 
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.completion.script.CompletionCommands;
@@ -50,12 +51,23 @@ public final class QuorateApplication {
         this.launch = launch;
         this.shutdown = shutdown;
         this.shared = program.shared();
-        this.console = program.console();
+        this.console = program.console().forLine(launch.arguments());
     }
 
     public static void main(String[] arguments) {
+        System.exit(runProcess(arguments));
+    }
+
+    /** Runs the program with the streams and the environment of this process, and returns its exit status. */
+    static int runProcess(String[] arguments) {
+        List<String> words = List.of(arguments);
+        boolean connects = FrequentCommand.in(words).orElse(FrequentCommand.VERSION) != FrequentCommand.VERSION;
+        if (connects && !words.contains("--debug")) {
+            LibraryLog.discard();
+            GrpcClients.preload();
+        }
         Memory.limitGrowth();
-        System.exit(GracefulShutdown.guarding(shutdown -> run(arguments, shutdown)));
+        return GracefulShutdown.guarding(shutdown -> run(arguments, shutdown));
     }
 
     private static int run(String[] arguments, GracefulShutdown shutdown) {

@@ -13,9 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -35,9 +34,10 @@ public final class Connections implements AutoCloseable {
     private final EtcdClientFactory clients;
     private final Passwords passwords;
 
-    /** Each job has its own, so that lines at the prompt never close a client that a job uses. */
-    private final JobLocal<Map<Way, EtcdClient>> kept =
-            new JobLocal<>(() -> new LinkedHashMap<>(KEPT, 0.75f, true), this::close);
+    /** Each job has its own, so that lines at the prompt never close a client that a job uses. The last one is the newest. */
+    private final JobLocal<List<Kept>> kept = new JobLocal<>(ArrayList::new, this::close);
+
+    private record Kept(Way way, EtcdClient client) {}
 
     /**
      * Identifies a client by its settings and files. A client reads its certificates only once, so renewed files need a
@@ -156,19 +156,20 @@ public final class Connections implements AutoCloseable {
     }
 
     private synchronized EtcdClient client(EtcdSettings settings) {
-        Map<Way, EtcdClient> open = kept.get();
+        List<Kept> open = kept.get();
         Way way = Way.of(settings);
-        EtcdClient known = open.get(way);
-        if (known != null) {
-            return known;
+        for (int index = open.size() - 1; index >= 0; index--) {
+            if (open.get(index).way().equals(way)) {
+                open.add(open.remove(index));
+                return open.getLast().client();
+            }
         }
         if (open.size() >= KEPT) {
-            Way eldest = open.keySet().iterator().next();
-            Optional.ofNullable(open.remove(eldest)).ifPresent(EtcdClient::close);
+            open.removeFirst().client().close();
         }
         requireWholeTls(settings.tls());
         EtcdClient fresh = clients.connect(settings);
-        open.put(way, fresh);
+        open.add(new Kept(way, fresh));
         return fresh;
     }
 
@@ -188,8 +189,8 @@ public final class Connections implements AutoCloseable {
         close(kept.get());
     }
 
-    private synchronized void close(Map<Way, EtcdClient> open) {
-        open.values().forEach(EtcdClient::close);
+    private synchronized void close(List<Kept> open) {
+        open.forEach(each -> each.client().close());
         open.clear();
     }
 }

@@ -66,11 +66,11 @@ final class Passwords {
 
     /** Whether the session's password was typed and no server has accepted it yet. */
     boolean unproven(Session session) {
-        Typed known = typed.get(account(session));
         boolean asked = session.login()
                 .filter(login -> login.password() instanceof Login.Asked)
                 .isPresent();
-        return asked && known != null && !known.proven();
+        Typed known = asked ? typed.get(account(session)) : null;
+        return known != null && !known.proven();
     }
 
     /** Records that a server accepted the session's password. */

@@ -157,4 +157,15 @@ public record Endpoint(String text) implements Comparable<Endpoint> {
     public String toString() {
         return text;
     }
+
+    /** Written out: the JVM takes milliseconds to generate this for a record, and every start uses it. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Endpoint endpoint && text.equals(endpoint.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
+    }
 }

@@ -40,7 +40,10 @@ public record SnapshotManifest(
         boolean authentication,
         List<String> alarms) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** Created when a manifest is first read, so that {@code snapshot save} does not wait for it. */
+    private static final class Mapper {
+        static final ObjectMapper JSON = new ObjectMapper();
+    }
 
     public String json() {
         var text = new ByteArrayOutputStream();
@@ -69,7 +72,7 @@ public record SnapshotManifest(
     /** Parses a manifest; empty if {@code text} is not one. */
     public static Optional<SnapshotManifest> parse(String text) {
         try {
-            JsonNode fields = JSON.readTree(text);
+            JsonNode fields = Mapper.JSON.readTree(text);
             List<String> alarms = new ArrayList<>();
             fields.path("alarms").forEach(alarm -> alarms.add(alarm.asText()));
             return Optional.of(new SnapshotManifest(

@@ -241,7 +241,7 @@ public final class Binder {
 
     private static Object value(Flag<?> flag, List<String> words, Scan.Given last) throws BindException {
         boolean setting = GlobalOptions.setting(flag).isPresent();
-        if (setting && flag.type().equals(ValueTypes.FILE) && last.value().isEmpty()) {
+        if (setting && last.value().isEmpty() && flag.type().equals(ValueTypes.FILE)) {
             throw BindFaults.badFlagValue(last, "it names no file");
         }
         try {

@@ -51,6 +51,16 @@ public final class Scan {
         this.node = root;
     }
 
+    /** Whether {@code words} are only global options with their values, which mean the same whatever commands there are. */
+    public static boolean areGlobalOptions(List<Word> words) {
+        try {
+            Scan scan = new Scan(CommandNode.root()).all(words);
+            return scan.atBegin() && scan.awaiting == null && scan.positionals.isEmpty();
+        } catch (BindException _) {
+            return false;
+        }
+    }
+
     public CommandNode node() {
         return node;
     }

@@ -92,4 +92,10 @@ public record Word(
                         OpenVariable.without(open, values))
                 : this;
     }
+
+    /** Written out: the JVM takes milliseconds to generate this for a record, and every start uses it. */
+    @Override
+    public int hashCode() {
+        return 31 * text.hashCode() + column;
+    }
 }

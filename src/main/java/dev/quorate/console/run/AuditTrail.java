@@ -79,7 +79,7 @@ public final class AuditTrail {
     private synchronized void record(Instant start, Recorded line, Streams.Talk error) {
         if (line.event().kind() == AuditEvent.Kind.CHANGE) {
             recordChange(start, line, error);
-        } else if (line.equals(last) && start.isBefore(lastTime.plus(REPETITION))) {
+        } else if (start.isBefore(lastTime.plus(REPETITION)) && line.equals(last)) {
             return;
         } else {
             auditor.recordIfPossible(start, line.cluster(), line.event(), line.status());

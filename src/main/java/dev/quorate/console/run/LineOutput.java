@@ -24,8 +24,10 @@ interface LineOutput {
     void take(Source source) throws Exception;
 
     static LineOutput of(ParsedLine line, Streams streams) {
-        return switch (line.pipeline().target().orElse(null)) {
-            case null -> source -> source.run(streams);
+        if (line.pipeline().target().isEmpty()) {
+            return source -> source.run(streams);
+        }
+        return switch (line.pipeline().target().get()) {
             case Target.ToFile file -> new FileOutput(file, streams);
             case Target.Shell shell -> new ShellOutput(shell.text(), streams, importance(line));
         };

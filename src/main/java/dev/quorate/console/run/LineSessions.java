@@ -7,6 +7,7 @@ import dev.quorate.session.Session;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 
 /**
@@ -44,7 +45,7 @@ public final class LineSessions {
 
     /** Runs {@code line} in {@code session}. */
     void under(Session session, Callable<Boolean> line) throws Exception {
-        if (session.equals(sessions.current())) {
+        if (Objects.equals(session, sessions.current())) {
             line.call();
             return;
         }

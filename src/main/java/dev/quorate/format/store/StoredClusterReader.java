@@ -1,8 +1,5 @@
 package dev.quorate.format.store;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.adapter.etcd.Access.Permission;
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.EtcdVersion;
@@ -19,8 +16,6 @@ import java.util.TreeMap;
 
 /** Collects a {@link StoredCluster} from the entries of a database. */
 public final class StoredClusterReader implements BoltDatabase.Visitor {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<Member> members = new ArrayList<>();
     private final List<StoredCluster.User> users = new ArrayList<>();
@@ -41,7 +36,7 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
     @Override
     public void entry(Slice key, Slice value) throws DamagedException {
         switch (bucket) {
-            case "members" -> members.add(member(value));
+            case "members" -> members.add(MemberJson.read(value.text()));
             case "cluster" -> cluster(key, value);
             case "meta" -> meta(key, value);
             case "auth" -> authentication |= key.is("authEnabled") && value.length() == 1 && value.at(0) == 1;
@@ -53,30 +48,6 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
                 // StoredKeys reads the keys; the other buckets contain nothing of use to an operator.
             }
         }
-    }
-
-    private static Member member(Slice value) throws DamagedException {
-        JsonNode member = json(value);
-        return new Member(
-                member.path("id").bigIntegerValue().longValue(),
-                member.path("name").asText(),
-                texts(member.path("peerURLs")),
-                texts(member.path("clientURLs")),
-                member.path("isLearner").asBoolean());
-    }
-
-    private static JsonNode json(Slice value) throws DamagedException {
-        try {
-            return JSON.readTree(value.text());
-        } catch (JsonProcessingException e) {
-            throw new DamagedException("has a member that cannot be read");
-        }
-    }
-
-    private static List<String> texts(JsonNode list) {
-        List<String> texts = new ArrayList<>();
-        list.forEach(each -> texts.add(each.asText()));
-        return texts;
     }
 
     private void cluster(Slice key, Slice value) {

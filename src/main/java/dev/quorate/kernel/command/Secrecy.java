@@ -111,4 +111,15 @@ public record Secrecy(String name, Rule rule) {
     public boolean holdsPassword() {
         return equals(SECRET) || equals(LOGIN);
     }
+
+    /** Written out: the JVM takes milliseconds to generate this for a record, and every start uses it. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Secrecy secrecy && name.equals(secrecy.name) && rule.equals(secrecy.rule);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
 }

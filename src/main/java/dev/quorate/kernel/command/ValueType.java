@@ -77,4 +77,21 @@ public record ValueType<T>(
             throw new BadValueException("no file can have this name");
         }
     }
+
+    /** Written out: the JVM takes milliseconds to generate this for a record, and every start uses it. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ValueType<?> type
+                && placeholder.equals(type.placeholder)
+                && choices.equals(type.choices)
+                && completes == type.completes
+                && anyBytes == type.anyBytes
+                && secrecy.equals(type.secrecy)
+                && parser.equals(type.parser);
+    }
+
+    @Override
+    public int hashCode() {
+        return placeholder.hashCode();
+    }
 }

@@ -47,11 +47,6 @@ final class Calls {
         this.readOnly = readOnly;
     }
 
-    /** The same calls on channels for bulk data. */
-    Calls bulk() {
-        return new Calls(endpoints, channels.bulk(), authentication, timeouts, readOnly);
-    }
-
     /** The same calls through {@code endpoint} only. */
     Calls at(Endpoint endpoint) {
         return new Calls(List.of(endpoint), channels, authentication, timeouts, readOnly);

@@ -2,6 +2,7 @@ package dev.quorate.adapter.etcd.grpc;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.concurrent.Daemons;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -26,13 +27,8 @@ import java.net.URISyntaxException;
 import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Creates channels that share one event loop, which is started with the first channel. */
@@ -49,37 +45,26 @@ final class ChannelMaker implements AutoCloseable {
     private static final int MAX_METADATA = 64 << 10;
     private static final long CLOSE_PATIENCE_MILLIS = 500;
 
-    /**
-     * gRPC logs every failed connection to the console, and netty each one that was being made when the client was
-     * closed, both with a stack trace. The field keeps the loggers from being garbage-collected, which would reset
-     * their level.
-     */
-    private static final List<Logger> LOUD = List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
-
-    static {
-        LOUD.forEach(logger -> logger.setLevel(Level.OFF));
-    }
-
     private final EtcdSettings settings;
     private final TransportSecurity security;
-    private final Map<Secured, SslContext> contexts = new HashMap<>();
     private @Nullable EventLoopGroup eventLoop;
-
-    /** @param host the server's real name, if the channel uses a different one */
-    private record Secured(Traffic traffic, Optional<String> host) {}
 
     ChannelMaker(EtcdSettings settings, TransportSecurity security) {
         this.settings = settings;
         this.security = security;
     }
 
-    /** A channel for {@code traffic} to {@code endpoint}, not yet connected. */
-    synchronized ManagedChannel open(Endpoint endpoint, Traffic traffic) {
+    /** A channel to {@code endpoint}, not yet connected. */
+    synchronized ManagedChannel open(Endpoint endpoint) {
+        Optional<SslContext> tls = security.forChannel(endpoint, renamed(endpoint));
+        NettyStart.await();
         NettyChannelBuilder builder = to(endpoint)
                 .eventLoopGroup(eventLoop())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         settings.timeouts().dial().toMillis())
+                .withOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, LONGEST_READ))
                 .directExecutor()
+                .offloadExecutor(task -> Daemons.start("etcd handshake", task))
                 .disableRetry()
                 .proxyDetector(address -> null)
                 .flowControlWindow(FLOW_CONTROL_WINDOW)
@@ -87,16 +72,11 @@ final class ChannelMaker implements AutoCloseable {
                 .maxInboundMetadataSize(MAX_METADATA)
                 .keepAliveTime(settings.keepAlive().time().toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(settings.keepAlive().timeout().toMillis(), TimeUnit.MILLISECONDS);
-        if (traffic == Traffic.BULK) {
-            builder.withOption(
-                    ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, LONGEST_READ));
-        }
         if (settings.limits().requestBytes() > 0) {
             builder.intercept(new RequestLimit(settings.limits().requestBytes()));
         }
-        if (security.secure(endpoint)) {
-            Secured secured = new Secured(traffic, renamed(endpoint));
-            builder.sslContext(contexts.computeIfAbsent(secured, each -> security.netty(each.traffic(), each.host())));
+        if (tls.isPresent()) {
+            builder.sslContext(tls.get());
         } else {
             builder.usePlaintext();
         }

@@ -18,20 +18,17 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps one channel for each endpoint and kind of traffic. A channel is opened when it is first needed. */
+/** Keeps one channel for each endpoint. A channel is opened when it is first needed. */
 final class Channels implements AutoCloseable {
 
     private final EtcdSettings settings;
     private final TransportSecurity security;
     private final ChannelMaker maker;
     private final MetricsPage metrics;
-    private final Traffic traffic;
-    private final @Nullable Channels fallback;
     private final Map<Endpoint, EndpointChannel> channels = new LinkedHashMap<>();
-    private final Set<Endpoint> withoutStreams;
-    private final Set<Endpoint> suspects;
+    private final Set<Endpoint> withoutStreams = ConcurrentHashMap.newKeySet();
+    private final Set<Endpoint> suspects = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Endpoint lastGood;
-    private @Nullable Channels bulk;
     private boolean closed;
 
     Channels(EtcdSettings settings) {
@@ -40,33 +37,6 @@ final class Channels implements AutoCloseable {
         this.maker = new ChannelMaker(settings, security);
         this.metrics =
                 new MetricsPage(new HttpPages(security), settings.timeouts().command());
-        this.traffic = Traffic.CALLS;
-        this.fallback = null;
-        this.withoutStreams = ConcurrentHashMap.newKeySet();
-        this.suspects = ConcurrentHashMap.newKeySet();
-    }
-
-    private Channels(Channels parent) {
-        this.settings = parent.settings;
-        this.security = parent.security;
-        this.maker = parent.maker;
-        this.metrics = parent.metrics;
-        this.traffic = Traffic.BULK;
-        this.fallback = parent;
-        this.withoutStreams = parent.withoutStreams;
-        this.suspects = parent.suspects;
-        this.lastGood = parent.lastGood;
-    }
-
-    /** Channels for bulk data; this object if separate ones would not be faster. */
-    synchronized Channels bulk() {
-        if (traffic == Traffic.BULK || !security.fasterInBulk()) {
-            return this;
-        }
-        if (bulk == null) {
-            bulk = new Channels(this);
-        }
-        return bulk;
     }
 
     /**
@@ -88,9 +58,6 @@ final class Channels implements AutoCloseable {
             return first.current();
         }
         Optional<ReadyChannel> winner = race(candidates);
-        if (winner.isEmpty() && fallback != null) {
-            return fallback.connect(endpoints, avoided);
-        }
         if (winner.isEmpty()) {
             return lookAgain(usable, candidates);
         }
@@ -120,7 +87,10 @@ final class Channels implements AutoCloseable {
         return allowed;
     }
 
-    /** Finds out why no endpoint was ready in time. One may be ready by then, or may only need a second attempt. */
+    /**
+     * Finds out why no endpoint was ready in time. One may be ready by then, or may only need a second attempt.
+     * That one uses the JDK's TLS, as the probe did, where the first has failed.
+     */
     private ReadyChannel lookAgain(List<Endpoint> endpoints, List<EndpointChannel> candidates)
             throws InterruptedException {
         Map<Endpoint, EndpointProblem> findings = diagnosis().look(endpoints);
@@ -128,7 +98,16 @@ final class Channels implements AutoCloseable {
                 .filter(EndpointChannel::ready)
                 .map(EndpointChannel::current)
                 .findFirst();
-        if (late.isEmpty() && findings.values().stream().anyMatch(EndpointProblem::mayPass)) {
+        List<Endpoint> sound = findings.entrySet().stream()
+                .filter(finding -> finding.getValue().mayPass())
+                .map(Map.Entry::getKey)
+                .toList();
+        if (late.isEmpty() && !sound.isEmpty()) {
+            candidates.stream()
+                    .filter(EndpointChannel::failed)
+                    .map(EndpointChannel::endpoint)
+                    .filter(sound::contains)
+                    .forEach(security::avoidBoringSsl);
             late = race(candidates);
         }
         return late.orElseThrow(() -> diagnosis().failure(findings));
@@ -192,23 +171,14 @@ final class Channels implements AutoCloseable {
 
     @Override
     public void close() {
-        closeChannels();
-        metrics.close();
-        maker.close();
-    }
-
-    private void closeChannels() {
         List<EndpointChannel> open;
-        Channels child;
         synchronized (this) {
             closed = true;
             open = List.copyOf(channels.values());
-            child = bulk;
         }
         open.forEach(EndpointChannel::close);
-        if (child != null) {
-            child.closeChannels();
-        }
+        metrics.close();
+        maker.close();
     }
 
     private Optional<ReadyChannel> race(List<EndpointChannel> candidates) throws InterruptedException {
@@ -228,6 +198,6 @@ final class Channels implements AutoCloseable {
         if (closed) {
             throw OperatorException.of(ExitCode.INTERRUPTED, "the connection was closed");
         }
-        return channels.computeIfAbsent(endpoint, key -> new EndpointChannel(key, () -> maker.open(key, traffic)));
+        return channels.computeIfAbsent(endpoint, key -> new EndpointChannel(key, () -> maker.open(key)));
     }
 }

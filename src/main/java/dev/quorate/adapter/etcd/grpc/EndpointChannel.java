@@ -41,6 +41,10 @@ final class EndpointChannel {
         return channel.getState(false) == ConnectivityState.READY;
     }
 
+    synchronized boolean failed() {
+        return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
+    }
+
     synchronized ReadyChannel current() {
         return new ReadyChannel(endpoint, channel);
     }

@@ -7,6 +7,11 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 /** Creates clients that use gRPC. */
 public final class GrpcClients implements EtcdClientFactory {
 
+    /** Starts to load the transport on another thread, for a program that will connect soon. */
+    public static void preload() {
+        NettyStart.begin();
+    }
+
     @Override
     public EtcdClient connect(EtcdSettings settings) {
         return new GrpcClient(settings);

@@ -24,6 +24,7 @@ import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.KVGrpc;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The KV service. */
@@ -85,8 +86,7 @@ final class GrpcKeys implements Keys {
     }
 
     private PageSource large(RestOfRange all) {
-        GrpcKeys bulk = new GrpcKeys(calls.bulk());
-        return StreamedPages.open(bulk.calls, all, rest -> new FetchedPages(bulk::send, rest));
+        return StreamedPages.open(calls, all, rest -> new FetchedPages(this::send, rest));
     }
 
     @Override
@@ -119,7 +119,7 @@ final class GrpcKeys implements Keys {
     private io.etcd.jetcd.api.RangeResponse send(RangeRequest request) {
         io.etcd.jetcd.api.RangeResponse answer =
                 calls.call(request.serializable() ? LOCAL_RANGE : RANGE, Requests.range(request));
-        boolean all = !request.countOnly() && request.bounds().equals(ModificationBounds.NONE);
+        boolean all = !request.countOnly() && Objects.equals(request.bounds(), ModificationBounds.NONE);
         if (all && answer.getCount() > 0 && answer.getKvsCount() == 0) {
             throw UnexpectedAnswer.of("a range of " + answer.getCount() + " keys without any");
         }

@@ -129,7 +129,7 @@ final class GrpcMaintenance implements Maintenance {
 
     @Override
     public String snapshot(Endpoint endpoint, SnapshotSink sink) throws IOException {
-        return new SnapshotDownload(calls.at(endpoint).bulk()).run(sink);
+        return new SnapshotDownload(calls.at(endpoint)).run(sink);
     }
 
     @Override

@@ -16,7 +16,6 @@ final class GrpcWatches implements Watches {
 
     @Override
     public Watch open(WatchRequest request, Consumer<WatchResponse> listener) {
-        boolean history = request.startRevision() > 0;
-        return RunningWatch.begin(history ? calls.bulk() : calls, request, listener);
+        return RunningWatch.begin(calls, request, listener);
     }
 }

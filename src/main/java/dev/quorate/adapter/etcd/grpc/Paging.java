@@ -7,6 +7,7 @@ import io.etcd.jetcd.api.RangeResponse;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** Reads a range in pages, all at the revision of the first. */
@@ -14,7 +15,7 @@ final class Paging {
 
     static final int FIRST_LIMIT = 64;
 
-    /** From this size on a separate connection is worthwhile. */
+    /** From this size on a stream is worthwhile. */
     private static final int LARGE_BYTES = 4 << 20;
 
     private final Function<RangeRequest, RangeResponse> fetch;
@@ -50,7 +51,7 @@ final class Paging {
                 && !request.countOnly()
                 && request.sortTarget() == RangeRequest.SortTarget.KEY
                 && request.sortOrder() != RangeRequest.SortOrder.DESCEND
-                && request.bounds().equals(RangeRequest.ModificationBounds.NONE);
+                && Objects.equals(request.bounds(), RangeRequest.ModificationBounds.NONE);
     }
 
     private PageSource restAfter(RangeResponse first) {

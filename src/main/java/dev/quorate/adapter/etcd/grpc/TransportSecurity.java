@@ -20,8 +20,12 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -49,6 +53,9 @@ final class TransportSecurity {
             ApplicationProtocolNames.HTTP_2);
 
     private final EtcdSettings.Tls tls;
+    private final Map<Optional<String>, SslContext> usualContexts = new HashMap<>();
+    private final Map<Optional<String>, SslContext> jdkContexts = new HashMap<>();
+    private final Set<Endpoint> withoutBoringSsl = new HashSet<>();
     private @Nullable SSLContext context;
     private Optional<PresentingKeyManager> presenting = Optional.empty();
     private boolean presentingRead;
@@ -62,23 +69,37 @@ final class TransportSecurity {
     }
 
     /**
-     * For channels: the JDK's TLS, or BoringSSL for bulk.
+     * The TLS of a channel to {@code endpoint}; empty for plain text.
      *
      * @param host the server's real name, if the channel uses a different one
      */
-    SslContext netty(Traffic traffic, Optional<String> host) {
-        return traffic == Traffic.BULK ? boringSsl(host) : jdk(host);
+    synchronized Optional<SslContext> forChannel(Endpoint endpoint, Optional<String> host) {
+        if (!secure(endpoint)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                withoutBoringSsl.contains(endpoint) || endpoint.socket().isPresent()
+                        ? jdkContexts.computeIfAbsent(host, this::jdk)
+                        : usualContexts.computeIfAbsent(host, this::usual));
     }
 
-    /** Whether BoringSSL is available for this platform and supports the type of the client's key. */
-    boolean fasterInBulk() {
-        boolean knowsKey = tls.key().isEmpty()
-                || List.of("EC", "RSA")
-                        .contains(ClientKeys.read(tls.key().get()).getAlgorithm());
-        return knowsKey && OpenSsl.isAvailable();
+    /** Lets new channels to {@code endpoint} use the JDK's TLS. BoringSSL refuses servers with an Ed25519 or a P-521 key. */
+    synchronized void avoidBoringSsl(Endpoint endpoint) {
+        withoutBoringSsl.add(endpoint);
+    }
+
+    /** BoringSSL, if it is available for this platform and supports the type of the client's key. */
+    private SslContext usual(Optional<String> host) {
+        TrustManager trust = trustManagers(host)[0];
+        boolean knowsKey = presenting()
+                .map(own -> List.of("EC", "RSA").contains(own.key().getAlgorithm()))
+                .orElse(true);
+        NettyStart.await();
+        return knowsKey && OpenSsl.isAvailable() ? boringSsl(trust) : jdk(host);
     }
 
     private SslContext jdk(Optional<String> host) {
+        NettyStart.await();
         return new JdkSslContext(
                 host.isEmpty() ? context() : build(trustManagers(host)),
                 true,
@@ -90,13 +111,13 @@ final class TransportSecurity {
                 false);
     }
 
-    private SslContext boringSsl(Optional<String> host) {
+    private SslContext boringSsl(TrustManager trust) {
         SslContextBuilder builder = SslContextBuilder.forClient()
                 .sslProvider(SslProvider.OPENSSL)
                 .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
                 .applicationProtocolConfig(HTTP_2);
         presenting().ifPresent(builder::keyManager);
-        builder.trustManager(trustManagers(host)[0]);
+        builder.trustManager(trust);
         try {
             return builder.build();
         } catch (SSLException e) {
@@ -184,6 +205,9 @@ final class TransportSecurity {
     private ServerTrust trusted(Optional<String> host) {
         Optional<Path> bundle = bundle();
         List<X509Certificate> authorities = bundle.map(PemFile::certificates).orElse(List.of());
+        if (tls.caCertificate().isPresent()) {
+            SignatureStart.begin(authorities.getFirst());
+        }
         try {
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(bundle.isEmpty() ? null : store(authorities));

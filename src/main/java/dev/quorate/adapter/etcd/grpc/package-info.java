@@ -10,12 +10,10 @@
  * <p>Decisions and their reasons:
  *
  * <ul>
- *   <li>The transport is grpc-netty, because no other transport is available in the same version. Calls use the JDK's TLS:
- *       with an AOT cache, SerialGC and C1 only, one {@code get} over mTLS takes about four times as long as a bare JVM, half
- *       of that for keys, TLS context and handshake, and BoringSSL would add a tenth. Bulk data, that is snapshots, watches of
- *       history and large ranges, uses BoringSSL (netty-tcnative) on a separate connection: the JDK's AES is slow until C2
- *       compiles it, so with C1 only a snapshot takes three times the processor time and a large range twice. If BoringSSL is
- *       missing or does not support the key, the JDK's TLS is used for everything.
+ *   <li>The transport is grpc-netty, because no other transport is available in the same version. Channels use BoringSSL
+ *       (netty-tcnative): the JDK's key exchange and AES are slow until C2 compiles them, which a single line never waits for.
+ *       The JDK verifies the server's certificates in either case. Its TLS is used if BoringSSL is missing, does not support
+ *       the client's key, or fails at a server that the JDK can talk to.
  *   <li>The package has its own event loop with one thread. {@link dev.quorate.adapter.etcd.EtcdClient#close} must stop it: a JVM that
  *       exits while a thread is in a native select waits 300 ms for it (HotSpot's {@code VM_Exit}), nearly half of what a
  *       one-line command may take.

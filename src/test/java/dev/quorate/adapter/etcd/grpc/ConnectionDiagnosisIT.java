@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each way not to reach etcd has its own words, and is told within the dial timeout and a moment. */
 final class ConnectionDiagnosisIT {
@@ -273,6 +275,18 @@ final class ConnectionDiagnosisIT {
             try (EtcdClient client = client(secure.tls(pair), secure.endpoints())) {
                 assertThat(client.membership().list(true).members()).hasSize(1);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-algorithm ED25519", "-algorithm EC -pkeyopt ec_paramgen_curve:P-521"})
+    void serverKeysThatBoringSslRefusesWork(String key) {
+        try (EtcdCluster unusual = EtcdCluster.of(EtcdBinaries.V3_5)
+                        .mutualTls()
+                        .serverCertificate(certificates -> certificates.clientWithKey("unusual", key.split(" ")))
+                        .start();
+                EtcdClient client = client(unusual.settings().tls(), unusual.endpoints())) {
+            assertThat(client.membership().list(true).members()).hasSize(1);
         }
     }
 
