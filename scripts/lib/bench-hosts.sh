@@ -79,7 +79,7 @@ hosts_row() {
     loop=$(once hosts_loop "$count")
     hosts_bare
     ours=$(once "$quorate" cluster up --file "$work/hosts.yaml" --yes)
-    row "$count bare hosts to a healthy cluster (beside a shell loop)" "$loop" "$ours"
+    row "$count bare hosts to a healthy cluster (etcdctl: a shell loop)" "$loop" "$ours" 1
 }
 
 hosts_begin() {

@@ -59,12 +59,12 @@ recovery_rows() {
     for name in etcd2 etcd3; do hosts_ssh "$name" 'systemctl stop etcd && rm -r /var/lib/etcd/member'; done
     ours=$(once "$quorate" recover force-new-cluster --yes)
     recovery_check
-    row "one survivor of three with 100 MiB to three voters" "" "$ours"
+    row "one survivor of three with 100 MiB to three voters" "" "$ours" 1
     for _ in 1 2 3; do
         recovery_timed recovery_loop >>"$work/loops"
         recovery_timed "$quorate" recover restore "$work/recovery.db" --yes >>"$work/restores"
     done
-    row "restore of 100 MiB on three hosts (beside a shell loop)" "$(middle <"$work/loops")" "$(middle <"$work/restores")"
+    row "restore of 100 MiB on three hosts (etcdctl: a shell loop)" "$(middle <"$work/loops")" "$(middle <"$work/restores")" 3
 }
 
 assessment_rows() {

@@ -36,7 +36,7 @@ bench_releases() {
             release "$version" once "$quorate" get bench/ --prefix >>"$work/range-$version" || true
         done
     done
-    row "the range from etcd $releases_new (beside $releases_old)" \
+    row "range from etcd $releases_new (etcdctl: Quorate with etcd $releases_old)" \
         "$(middle <"$work/range-$releases_old")" "$(middle <"$work/range-$releases_new")"
     releases_end
 }
