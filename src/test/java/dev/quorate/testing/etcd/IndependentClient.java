@@ -9,12 +9,20 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.Response;
 import io.etcd.jetcd.options.GetOption;
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -29,6 +37,9 @@ import org.awaitility.Awaitility;
 public final class IndependentClient implements AutoCloseable {
 
     private static final Duration LONGEST_READ = Duration.ofSeconds(90);
+
+    /** By the content of their files. Making one takes far longer than a call. */
+    private static final Map<List<String>, SslContext> CONTEXTS = new ConcurrentHashMap<>();
 
     private final EtcdSettings settings;
     private int current;
@@ -64,12 +75,14 @@ public final class IndependentClient implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    private <T> T call(Function<Client, CompletableFuture<T>> request) throws IOException, InterruptedException {
+    /** @throws IOException if no endpoint answered */
+    public <T> T call(Function<Client, CompletableFuture<T>> request) throws IOException, InterruptedException {
         IOException failure = new IOException("no endpoint answered");
         for (int tries = 0; tries < settings.endpoints().size(); tries++) {
             Duration patience = settings.timeouts().command();
             if (client == null) {
-                client = connect(settings.endpoints().get(current));
+                client = connect(
+                        settings.withEndpoints(List.of(settings.endpoints().get(current))));
                 patience = patience.plus(settings.timeouts().dial());
             }
             try {
@@ -83,7 +96,9 @@ public final class IndependentClient implements AutoCloseable {
         throw failure;
     }
 
-    private Client connect(Endpoint endpoint) throws IOException {
+    /** jetcd's client for the first endpoint. */
+    public static Client connect(EtcdSettings settings) throws IOException {
+        Endpoint endpoint = settings.endpoints().getFirst();
         ClientBuilder builder = Client.builder()
                 .endpoints("http://" + endpoint.authority())
                 .authority(endpoint.authority())
@@ -92,7 +107,7 @@ public final class IndependentClient implements AutoCloseable {
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .connectTimeout(settings.timeouts().dial());
         if (endpoint.secure() || (endpoint.scheme().isEmpty() && !settings.tls().equals(EtcdSettings.Tls.NONE))) {
-            builder.sslContext(this::secure);
+            builder.sslContext(secure(settings.tls()));
         }
         if (settings.credentials().orElse(null) instanceof EtcdSettings.Credentials login) {
             builder.user(bytes(login.user())).password(bytes(login.password()));
@@ -100,12 +115,20 @@ public final class IndependentClient implements AutoCloseable {
         return builder.build();
     }
 
-    private void secure(SslContextBuilder context) {
-        EtcdSettings.Tls tls = settings.tls();
-        tls.caCertificate().ifPresent(file -> context.trustManager(file.toFile()));
-        tls.certificate()
-                .ifPresent(file -> context.keyManager(
-                        file.toFile(), tls.key().orElseThrow().toFile()));
+    private static SslContext secure(EtcdSettings.Tls tls) throws IOException {
+        List<String> contents = new ArrayList<>();
+        for (Optional<Path> file : List.of(tls.caCertificate(), tls.certificate(), tls.key())) {
+            contents.add(file.isPresent() ? Files.readString(file.get()) : "");
+        }
+        if (!CONTEXTS.containsKey(contents)) {
+            SslContextBuilder context = GrpcSslContexts.forClient();
+            tls.caCertificate().ifPresent(file -> context.trustManager(file.toFile()));
+            tls.certificate()
+                    .ifPresent(file -> context.keyManager(
+                            file.toFile(), tls.key().orElseThrow().toFile()));
+            CONTEXTS.put(contents, context.build());
+        }
+        return CONTEXTS.get(contents);
     }
 
     private static ByteSequence bytes(String text) {

@@ -76,7 +76,7 @@ public record HostedCluster(Path home, TestHosts hosts, int size) implements Aut
         return console(home);
     }
 
-    static Program console(Path home) {
+    public static Program console(Path home) {
         return new Program(home.resolve("quorate"))
                 .with("HOME", home.toString())
                 .with(

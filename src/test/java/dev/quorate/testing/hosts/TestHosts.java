@@ -31,12 +31,16 @@ public final class TestHosts {
     private final Path folder;
 
     private TestHosts(String action, int count) {
+        this(action, count, Path.of(SetOfThisProcess.FOLDER));
+    }
+
+    private TestHosts(String action, int count, Path folder) {
+        this.folder = folder;
         testhosts(action, Integer.toString(count))
                 .lines()
                 .filter(line -> line.matches("etcd\\d [\\d.]+ running"))
                 .map(line -> line.split(" "))
                 .forEach(words -> addresses.put(words[0], words[1]));
-        folder = Path.of(SetOfThisProcess.FOLDER);
     }
 
     /** Exactly {@code count} hosts with new disks, running and connected. Skips the test where this user cannot boot them. */
@@ -44,6 +48,13 @@ public final class TestHosts {
         requireTag();
         skipUnless("able");
         return new TestHosts("fresh", count);
+    }
+
+    /** Like {@link #fresh(int)}, in the further set number {@code set}, for a suite that uses several at a time. */
+    public static TestHosts fresh(int count, int set) {
+        requireTag();
+        skipUnless("able");
+        return new TestHosts("fresh", count, Path.of(SetOfThisProcess.FOLDER + "-0" + set));
     }
 
     /** See {@link KubernetesNodes}. */
@@ -66,7 +77,7 @@ public final class TestHosts {
 
     private static void skipUnless(String... able) {
         try {
-            testhosts(able);
+            testhosts(Path.of(SetOfThisProcess.FOLDER), able);
         } catch (IllegalStateException e) {
             Assumptions.abort(e.getMessage());
         }
@@ -154,14 +165,18 @@ public final class TestHosts {
         testhosts("skew", name, by);
     }
 
-    private static void each(String action, String... names) {
+    private void each(String action, String... names) {
         List<String> words = new ArrayList<>(List.of(action));
         words.addAll(List.of(names));
         testhosts(words.toArray(String[]::new));
     }
 
-    private static String testhosts(String... words) {
-        List<String> command = new ArrayList<>(List.of("env", "QUORATE_TESTHOSTS=" + SetOfThisProcess.FOLDER, SCRIPT));
+    private String testhosts(String... words) {
+        return testhosts(folder, words);
+    }
+
+    private static String testhosts(Path set, String... words) {
+        List<String> command = new ArrayList<>(List.of("env", "QUORATE_TESTHOSTS=" + set, SCRIPT));
         command.addAll(List.of(words));
         return Shell.run(CHECKOUT, command);
     }

@@ -1,0 +1,28 @@
+package dev.quorate.feature.rescue.disasters;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/** {@code recover} is followed literally after generated faults of processes on this machine. */
+class GeneratedDisastersIT {
+
+    @AutoClose
+    private final Seeds seeds = new Seeds(
+            false,
+            Integer.getInteger("together", 8),
+            (scenario, home) -> new SandboxSite(Lab.clusterIn(home), scenario.members()));
+
+    @TestFactory
+    Stream<DynamicTest> fixedSeeds() {
+        return seeds.tests("37,44,47,48,50,54,57,59");
+    }
+
+    @Tag("long")
+    @TestFactory
+    Stream<DynamicTest> manySeeds() {
+        return seeds.tests("1-150");
+    }
+}

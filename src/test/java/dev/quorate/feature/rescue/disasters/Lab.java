@@ -1,0 +1,124 @@
+package dev.quorate.feature.rescue.disasters;
+
+import dev.quorate.Program;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.testing.hosts.HostedCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The cluster of a scenario, and the console of its operator.
+ *
+ * @param home the operator's home directory
+ */
+record Lab(Scenario scenario, Site site, Path home, Transcript transcript) {
+
+    static final String PASSWORD = "root-password";
+
+    private static final EtcdSettings.Timeouts TIMEOUTS =
+            new EtcdSettings.Timeouts(Duration.ofSeconds(3), Duration.ofSeconds(3));
+
+    static ClusterHome clusterIn(Path home) {
+        return new ClusterHome(home.resolve("quorate/clusters/lab"));
+    }
+
+    static Program console(Path home) {
+        return HostedCluster.console(home).with("PATH", System.getenv("PATH"));
+    }
+
+    void build() throws IOException, InterruptedException {
+        for (String member : scenario.members()) {
+            if (scenario.layout().storage() == Scenario.Storage.MOUNTED) {
+                site.mountDisk(member);
+            } else if (scenario.layout().storage() == Scenario.Storage.LINKED) {
+                Path data = files(member).data();
+                Files.createDirectories(site.root(member).resolve(MemberFiles.LINK_TARGET));
+                Files.createDirectories(data.getParent());
+                Files.createSymbolicLink(data, Path.of("../..", MemberFiles.LINK_TARGET));
+            }
+        }
+        Files.createDirectories(clusterIn(home).directory());
+        Files.writeString(clusterIn(home).file(), scenario.file(site));
+        if (run("cluster up lab --yes").status() != 0) {
+            throw new AssertionError("the cluster was not built");
+        }
+    }
+
+    /** Runs {@code line}, with the password if there is one. */
+    Program.Result type(String line) throws InterruptedException {
+        return run(loggedIn(line));
+    }
+
+    String loggedIn(String line) {
+        return scenario.login() == Scenario.Login.PASSWORD
+                ? withFlag(line.replace(" --user root", ""), "--user root:" + PASSWORD)
+                : line;
+    }
+
+    /** Adds {@code flag} to each command of {@code line}. */
+    static String withFlag(String line, String flag) {
+        return line.replace("; ", " " + flag + "; ") + " " + flag;
+    }
+
+    private Program.Result run(String line) throws InterruptedException {
+        Instant start = Instant.now();
+        Program.Result result = console(home).run("-c", line);
+        transcript.add("> %s%nstatus %d after %d ms%n%s%s"
+                .formatted(
+                        line,
+                        result.status(),
+                        Duration.between(start, Instant.now()).toMillis(),
+                        result.output(),
+                        String.join("\n", result.error())));
+        if (result.status() == ExitCode.INTERRUPTED.status()) {
+            throw new InterruptedException(line + " was interrupted");
+        }
+        return result;
+    }
+
+    MemberFiles files(String member) {
+        return new MemberFiles(site.root(member), scenario.layout().storage());
+    }
+
+    /** As its file is now. */
+    KnownCluster known() throws IOException {
+        Path file = clusterIn(home).file();
+        return KnownCluster.of(
+                ClusterDocument.parse(file, Files.readString(file)), new QuorateHome(home.resolve("quorate")));
+    }
+
+    /** How a client reaches one member, without a login. */
+    EtcdSettings anonymous(String member) {
+        Path pki = clusterIn(home).directory().resolve("pki");
+        boolean tls = scenario.layout().tls();
+        return new EtcdSettings(
+                List.of(new Endpoint((tls ? "https://" : "http://") + site.address(member) + ":2379")),
+                tls
+                        ? new EtcdSettings.Tls(
+                                Optional.of(pki.resolve("ca.crt")),
+                                Optional.of(pki.resolve("client.crt")),
+                                Optional.of(pki.resolve("client.key")),
+                                false)
+                        : EtcdSettings.Tls.NONE,
+                Optional.empty(),
+                TIMEOUTS,
+                EtcdSettings.KeepAlive.DEFAULT);
+    }
+
+    EtcdSettings client(String member) {
+        return scenario.login() == Scenario.Login.PASSWORD
+                ? anonymous(member).withCredentials(new EtcdSettings.Credentials("root", PASSWORD))
+                : anonymous(member);
+    }
+}

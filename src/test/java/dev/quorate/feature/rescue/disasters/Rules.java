@@ -1,0 +1,228 @@
+package dev.quorate.feature.rescue.disasters;
+
+import dev.quorate.Program;
+import dev.quorate.feature.rescue.disasters.Clients.Write;
+import dev.quorate.testing.Waits;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.awaitility.core.ConditionTimeoutException;
+
+/**
+ * Judges a rescue with clients that are not ours.
+ *
+ * <ol>
+ *   <li>At most three advised lines lead to one cluster that takes writes, or {@code recover} names what only a person can do.
+ *   <li>Every acknowledged write that an undamaged file had is there, and other loss is within what was stated.
+ *   <li>The revision did not fall, and each watcher got every event or an error.
+ *   <li>No command said "healthy" while a write failed or acknowledged data was missing.
+ *   <li>The old files are still there, unchanged: see {@link OldFiles}.
+ * </ol>
+ */
+final class Rules {
+
+    private static final int MOST_LINES = 3;
+
+    /** A busy machine makes single calls time out. */
+    private static final int TRIES = 4;
+
+    private static final Pattern ALL_HEALTHY = Pattern.compile("\\b(\\d) of \\1 voting members? healthy|: healthy");
+    private static final Pattern LOSS = Pattern.compile("\\bloses\\b|(?<!nothing )\\b(is|are) lost");
+    private static final Pattern KEPT = Pattern.compile("(?:after|up to) revision (\\d+)");
+    private static final Pattern NO_BUMP = Pattern.compile("cannot raise");
+
+    /** Advice said that writes are lost, but none up to {@code keptRevision}. */
+    private record Loss(long keptRevision, Instant ended) {
+
+        boolean covers(Write write) {
+            return write.begun().isBefore(ended) && (write.stray() || write.revision() > keptRevision);
+        }
+    }
+
+    private final Lab lab;
+    private final Incident incident;
+    private final Clients clients;
+    private final Set<String> undamaged;
+    private final List<Loss> losses = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
+    private String effect = "";
+
+    /** The last write of a judgment that nothing has outdated yet. */
+    private Optional<Write> judged = Optional.empty();
+
+    /** Call it after the faults. */
+    Rules(Lab lab, Incident incident, Clients clients) throws IOException {
+        this.lab = lab;
+        this.incident = incident;
+        this.clients = clients;
+        this.undamaged = incident.onUndamagedFiles();
+        lab.transcript()
+                .add("undamaged files have %d of %d writes"
+                        .formatted(undamaged.size(), clients.writes().size()));
+    }
+
+    static AssertionError broken(int rule, String how) {
+        return new AssertionError("rule " + rule + ": " + how);
+    }
+
+    static void require(int rule, boolean holds, String otherwise) {
+        if (!holds) {
+            throw broken(rule, otherwise);
+        }
+    }
+
+    /** Something has happened that the advice so far could not know of. */
+    void countAgain() {
+        lines.clear();
+        judged = Optional.empty();
+    }
+
+    void beforeLine(String line, String stated) throws IOException, InterruptedException {
+        require(1, Collections.frequency(lines, line) < 2, "'%s' is advised for the third time".formatted(line));
+        if (lines.size() >= MOST_LINES) {
+            Map<String, Write> written = writeEverywhere();
+            require(1, !written.isEmpty(), "no write works after " + lines);
+            requireOneCluster(1, written, "after " + lines);
+        }
+        lines.add(line);
+        effect = stated;
+        judged = Optional.empty();
+    }
+
+    void afterLine(String line, Program.Result result) throws IOException, InterruptedException {
+        if (LOSS.matcher(effect).find()) {
+            Matcher kept = KEPT.matcher(effect);
+            losses.add(new Loss(kept.find() ? Long.parseLong(kept.group(1)) : 0, Instant.now()));
+        }
+        if (lab.scenario().version().equals(EtcdBinaries.V3_4)
+                && NO_BUMP.matcher(textOf(result)).find()) {
+            clients.restart();
+        }
+        clients.release();
+        judgeClaim(line, result);
+    }
+
+    private static String textOf(Program.Result result) {
+        return result.output() + String.join("\n", result.error());
+    }
+
+    /** Judges the cluster if the command succeeded and called all members healthy. */
+    void judgeClaim(String command, Program.Result result) throws IOException, InterruptedException {
+        if (result.status() == 0 && ALL_HEALTHY.matcher(textOf(result)).find()) {
+            judgeData(command);
+        }
+    }
+
+    /** Returns the last write. */
+    private Write judgeData(String command) throws IOException, InterruptedException {
+        if (judged.isPresent()) {
+            return judged.get();
+        }
+        String said = "'%s' said healthy".formatted(command);
+        List<Write> before = clients.writes();
+        Map<String, Write> written = writeEverywhere();
+        require(4, !written.isEmpty(), said + ", but no write works");
+        List<String> members = clients.membersAt(written.keySet().iterator().next());
+        written.putAll(writeAt(
+                members.stream().filter(member -> !written.containsKey(member)).toList(), true));
+        require(4, written.keySet().containsAll(members), said + ", but writes work only at " + written.keySet());
+        requireOneCluster(4, written, said);
+        for (String member : members) {
+            requireWrites(before, member, losses.isEmpty() ? 4 : 2, said);
+        }
+        judged = Optional.of(written.get(members.getLast()));
+        return judged.get();
+    }
+
+    private void requireWrites(List<Write> writes, String member, int rule, String when)
+            throws IOException, InterruptedException {
+        Set<String> present = clients.readAt(member);
+        List<Write> missing =
+                writes.stream().filter(write -> !present.contains(write.key())).toList();
+        requireNone(
+                rule,
+                missing,
+                write -> undamaged.contains(write.key()),
+                "%s, but %s lacks writes that undamaged files had".formatted(when, member));
+        requireNone(
+                rule,
+                missing,
+                write -> losses.stream().noneMatch(loss -> loss.covers(write)),
+                "%s, but %s lacks writes whose loss was not stated".formatted(when, member));
+    }
+
+    private static void requireNone(int rule, List<Write> writes, Predicate<Write> wrong, String what) {
+        List<Write> found = writes.stream().filter(wrong).toList();
+        if (!found.isEmpty()) {
+            throw broken(rule, "%s: %d, the first is %s".formatted(what, found.size(), found.getFirst()));
+        }
+    }
+
+    private Map<String, Write> writeEverywhere() throws InterruptedException {
+        return writeAt(incident.present(), false);
+    }
+
+    /** One write through each of {@code members}. It is tried again until one has taken it, or {@code all} have. */
+    private Map<String, Write> writeAt(List<String> members, boolean all) throws InterruptedException {
+        Map<String, Write> written = new LinkedHashMap<>();
+        for (int tries = 0; tries < TRIES && (all || written.isEmpty()); tries++) {
+            for (String member : members) {
+                if (!written.containsKey(member)) {
+                    clients.writeAt(member).ifPresent(write -> written.put(member, write));
+                }
+            }
+        }
+        return written;
+    }
+
+    private void requireOneCluster(int rule, Map<String, Write> written, String when)
+            throws IOException, InterruptedException {
+        String first = written.keySet().iterator().next();
+        Set<String> present = written.size() > 1
+                ? clients.readAt(first)
+                : Set.of(written.get(first).key());
+        written.forEach((member, write) -> require(
+                rule,
+                present.contains(write.key()),
+                "%s, but %s does not have what %s acknowledged".formatted(when, first, member)));
+    }
+
+    /** {@code recover} has nothing more to advise. */
+    void judgeHealthy(String command) throws IOException, InterruptedException {
+        Write last = judgeData(command);
+        require(3, !last.stray(), "the revision fell to " + last.revision());
+        Set<String> present =
+                clients.readAt(lab.known().spec().members().getFirst().name());
+        List<Write> events = clients.writes().stream()
+                .filter(write -> present.contains(write.key()) && write.revision() <= last.revision())
+                .toList();
+        for (Watcher watcher : clients.watchers()) {
+            try {
+                Waits.await("the last event").until(() -> watcher.informed() || watcher.saw(last.key()));
+            } catch (ConditionTimeoutException e) {
+                throw new AssertionError("rule 3: a watcher gets neither events nor an error", e);
+            }
+            requireNone(
+                    3, events, write -> !watcher.informed() && !watcher.saw(write.key()), "a watcher missed events");
+        }
+    }
+
+    /** Nothing of {@code advice} can be done here. That is right only if what it asks for is all that can help. */
+    void judgeEnd(String advice) throws IOException, InterruptedException {
+        require(1, advice.contains("FILE"), "nothing can be done with the advice " + advice);
+        require(1, !lab.scenario().backup(), "the advice overlooks the snapshot: " + advice);
+        Optional<String> serving = writeEverywhere().keySet().stream().findFirst();
+        Set<String> present = serving.isPresent() ? clients.readAt(serving.get()) : Set.of();
+        require(2, present.containsAll(undamaged), "undamaged files have writes, but the advice is " + advice);
+    }
+}

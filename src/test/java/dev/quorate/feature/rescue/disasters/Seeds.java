@@ -1,0 +1,178 @@
+package dev.quorate.feature.rescue.disasters;
+
+import dev.quorate.feature.rescue.disasters.Clients.Write;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.opentest4j.TestAbortedException;
+
+/** Runs seeds, several at a time as they mostly wait, and prints one line for each. */
+final class Seeds implements AutoCloseable {
+
+    private static final Path TRANSCRIPTS = Path.of("target", "disasters");
+    private static final Duration LONGEST = Duration.ofMinutes(15);
+
+    /** Makes the site for a scenario. */
+    @FunctionalInterface
+    interface Sites {
+        Site open(Scenario scenario, Path home) throws IOException;
+    }
+
+    private final boolean hosts;
+    private final Sites sites;
+    private final ExecutorService threads;
+    private final List<Duration> outages = new CopyOnWriteArrayList<>();
+    private final Map<Long, Site> open = new ConcurrentHashMap<>();
+    private final Thread atExit = new Thread(this::stop);
+
+    Seeds(boolean hosts, int together, Sites sites) {
+        this.hosts = hosts;
+        this.sites = sites;
+        this.threads = Executors.newFixedThreadPool(together);
+        Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    /** @param usual the seeds unless {@code -Dseed} names others, such as {@code 7,20-30} */
+    Stream<DynamicTest> tests(String usual) {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (long seed : parse(System.getProperty("seed", usual))) {
+            Future<?> run = threads.submit(() -> {
+                run(seed);
+                return null;
+            });
+            tests.add(DynamicTest.dynamicTest("seed " + seed, () -> {
+                try {
+                    run.get(LONGEST.toSeconds(), TimeUnit.SECONDS);
+                } catch (ExecutionException e) {
+                    throw e.getCause();
+                } finally {
+                    run.cancel(true);
+                }
+            }));
+        }
+        return tests.stream();
+    }
+
+    static List<Long> parse(String seeds) {
+        return Stream.of(seeds.split(","))
+                .map(range -> List.of(range.split("-")))
+                .flatMap(ends -> LongStream.rangeClosed(Long.parseLong(ends.getFirst()), Long.parseLong(ends.getLast()))
+                        .boxed())
+                .toList();
+    }
+
+    private void run(long seed) throws IOException {
+        Scenario scenario = Scenario.of(seed, hosts);
+        String name = (hosts ? "hosts-" : "sandbox-") + seed;
+        var transcript = new Transcript(Files.createDirectories(TRANSCRIPTS).resolve(name + ".log"));
+        Files.writeString(transcript.file(), scenario + "\n");
+        Path home = Files.createTempDirectory(name + "-");
+        Instant start = Instant.now();
+        try (Site site = sites.open(scenario, home)) {
+            open.put(seed, site);
+            String outcome = rescue(new Lab(scenario, site, home, transcript));
+            report(
+                    transcript,
+                    "%s passed in %d s: %s => %s"
+                            .formatted(
+                                    name, Duration.between(start, Instant.now()).toSeconds(), scenario, outcome));
+        } catch (TestAbortedException e) {
+            throw e;
+        } catch (AssertionError | Exception e) {
+            if (threads.isShutdown()) {
+                throw new TestAbortedException("the run was ended", e);
+            }
+            String failure = "%s failed: %s => %s".formatted(name, scenario, e);
+            report(transcript, failure);
+            throw new AssertionError(
+                    "%s%nrepeat it with -Dseed=%d; see %s".formatted(failure, seed, transcript.file()), e);
+        } finally {
+            open.remove(seed);
+            delete(home);
+        }
+    }
+
+    private static void report(Transcript transcript, String line) {
+        transcript.add(line);
+        System.out.println(line);
+    }
+
+    private String rescue(Lab lab) throws IOException, InterruptedException {
+        lab.build();
+        try (var clients = new Clients(lab)) {
+            clients.start();
+            var incident = new Incident(lab, clients);
+            incident.happen();
+            var operator = new Operator(lab, incident, new Rules(lab, incident, clients));
+            Instant start = Instant.now();
+            if (!operator.rescue()) {
+                return operator.typed() + ", then a person is needed";
+            }
+            Optional<Duration> outage = clients.writes().stream()
+                    .filter(write -> write.begun().isAfter(start) && !write.stray())
+                    .findFirst()
+                    .filter(write -> operator.firstLine()
+                            .filter(write.acknowledged()::isAfter)
+                            .isPresent())
+                    .map(Write::acknowledged)
+                    .map(first -> Duration.between(start, first));
+            outage.ifPresent(outages::add);
+            return operator.typed()
+                    + outage.map(time -> ", first write after " + time.toMillis() + " ms")
+                            .orElse("");
+        } catch (AssertionError e) {
+            for (String member : lab.scenario().members()) {
+                lab.transcript()
+                        .add("the log of %s ends with:%n%s"
+                                .formatted(member, lab.site().logEnd(member)));
+            }
+            throw e;
+        }
+    }
+
+    private static void delete(Path home) throws IOException {
+        try (Stream<Path> tree = Files.walk(home)) {
+            for (Path each : tree.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(each);
+            }
+        }
+    }
+
+    /** Members outlive this process, so none may be left. */
+    private void stop() {
+        threads.shutdownNow();
+        open.values().forEach(Site::close);
+        threads.close();
+    }
+
+    @Override
+    public void close() {
+        stop();
+        Runtime.getRuntime().removeShutdownHook(atExit);
+        List<Duration> sorted = outages.stream().sorted().toList();
+        if (!sorted.isEmpty()) {
+            System.out.printf(
+                    "time to a first write, in %d outages: median %d ms, worst %d ms%n",
+                    sorted.size(),
+                    sorted.get(sorted.size() / 2).toMillis(),
+                    sorted.getLast().toMillis());
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.quorate.feature.rescue.disasters;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Where the members of a scenario run. What happens there is done without the console. */
+interface Site extends AutoCloseable {
+
+    /** The sections of the cluster file that say how to reach it. */
+    String settings();
+
+    /** The address that the host of {@code member} has now. */
+    String address(String member);
+
+    /** The root of the file system of its host. */
+    Path root(String member);
+
+    /** Whether it has a process, or is about to get one. */
+    boolean runs(String member) throws InterruptedException;
+
+    /** Ends it like a crash, and keeps it from being restarted. */
+    void kill(String member) throws InterruptedException;
+
+    void start(String member) throws InterruptedException;
+
+    void setPaused(String member, boolean paused) throws InterruptedException;
+
+    /** Whether its host can be reached at all. */
+    void setReachable(String member, boolean reachable) throws IOException;
+
+    /** Gives its host another address. */
+    void readdress(String member) throws IOException;
+
+    /** Gives {@code member} a new, empty host in place of one that is gone. */
+    void provideHost(String member) throws IOException;
+
+    /** Whether its peer port is blocked. */
+    void setPartitioned(String member, boolean partitioned);
+
+    /** Puts a small disk at its data directory. */
+    void mountDisk(String member);
+
+    /** Whether that disk is full. */
+    void setFull(String member, boolean full);
+
+    /** The last lines that etcd has logged. */
+    String logEnd(String member);
+
+    /** Ends all members. */
+    @Override
+    void close();
+}
