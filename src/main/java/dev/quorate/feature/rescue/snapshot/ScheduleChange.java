@@ -13,6 +13,7 @@ import dev.quorate.change.schedule.WriteSchedule;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
@@ -26,6 +27,17 @@ import java.util.function.Function;
  * @param schedule empty to remove it
  */
 record ScheduleChange(Set<String> members, Optional<SnapshotSchedule> schedule) implements ClusterOperation {
+
+    /** What the snapshots of {@code cluster} lack. */
+    static Optional<String> warning(ClusterSpec cluster) {
+        return Optional.ofNullable(cluster.configuration()
+                        .options()
+                        .get(Setting.ofFlag("enable-v2").orElseThrow()))
+                .filter(Boolean::parseBoolean)
+                .map(
+                        _ ->
+                                "warning: enable-v2 is set, and snapshots have none of the keys of the v2 API: back them up separately, or move them to the v3 API");
+    }
 
     @Override
     public String name() {

@@ -88,6 +88,7 @@ record ScheduleCommands(
     }
 
     private void change(Invocation line, KnownCluster cluster, Optional<SnapshotSchedule> schedule) throws Exception {
+        schedule.flatMap(_ -> ScheduleChange.warning(cluster.spec())).ifPresent(line::note);
         operations.get().run(line, cluster, new ScheduleChange(cluster.members(line.get(MEMBERS)), schedule));
         if (!line.dryRun()) {
             askAndRecord(cluster);
