@@ -1,7 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -57,7 +56,7 @@ record HostRestoreTools(EtcdBinaries binaries) {
 
     private RestoreTool copied(Host host, EtcdVersion version, Path free) throws InterruptedException {
         Path program = program(version, host.facts().releaseArchitecture());
-        host.files().upload(program, free.resolve(program.getFileName()), FileAccess.PROGRAM);
+        host.files().link(program, free.resolve(program.getFileName()));
         return in(host, free, version)
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.ERROR,
