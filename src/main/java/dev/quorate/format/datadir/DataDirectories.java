@@ -69,11 +69,18 @@ public final class DataDirectories {
 
     /** The revision in the database alone; 0 if that is missing or damaged. */
     public long revision(Path dataDirectory) throws InterruptedException {
-        return reading(dataDirectory, () -> {
-            try (SeekableByteChannel channel = files.open(snap(dataDirectory).resolve("db"))) {
-                return DatabaseReader.read(channel).revision();
+        return database(snap(dataDirectory).resolve("db"))
+                .map(MemberDatabase::revision)
+                .orElse(0L);
+    }
+
+    /** What a database or a snapshot says, without a check of all its pages; empty if it is missing or damaged. */
+    public Optional<MemberDatabase> database(Path file) throws InterruptedException {
+        return reading(file, () -> {
+            try (SeekableByteChannel channel = files.open(file)) {
+                return Optional.of(DatabaseReader.read(channel));
             } catch (DamagedException | NoSuchFileException _) {
-                return 0L;
+                return Optional.empty();
             }
         });
     }

@@ -13,9 +13,14 @@ import java.util.function.Predicate;
  * @param damage what is wrong with the log or the database, naming it: {@code member/snap/db is truncated}; empty if etcd can
  *     start with the directory
  * @param part what can be saved in spite of the damage; only {@link DataDirectories#examine} looks for it
+ * @param entries the undamaged entries of its log; known only where {@code part} was looked for
  */
 public record DataDirectory(
-        MemberLog log, Optional<MemberDatabase> database, Optional<String> damage, Optional<UsablePart> part) {
+        MemberLog log,
+        Optional<MemberDatabase> database,
+        Optional<String> damage,
+        Optional<UsablePart> part,
+        LogEntries entries) {
 
     /**
      * The directory to recover a cluster from first: one that etcd can start with, and of those the one with the highest last
@@ -29,6 +34,28 @@ public record DataDirectory(
 
     public DataDirectory(MemberLog log, Optional<MemberDatabase> database, Optional<String> damage) {
         this(log, database, damage, Optional.empty());
+    }
+
+    public DataDirectory(
+            MemberLog log, Optional<MemberDatabase> database, Optional<String> damage, Optional<UsablePart> part) {
+        this(log, database, damage, part, new LogEntries(List.of()));
+    }
+
+    /** Whether its log has entries that cannot be applied to its own database. */
+    public boolean mayGainByOtherDatabase() {
+        return !startable() && entries.runs().stream().anyMatch(run -> run.last() > usableIndex());
+    }
+
+    private long usableIndex() {
+        return part.map(usable -> usable.last().index()).orElse(0L);
+    }
+
+    /** It with {@code other} as its database; empty unless its log continues that, and more is kept so. */
+    public Optional<DataDirectory> continuing(OtherDatabase other) {
+        return UsablePart.on(other, entries, log.commitIndex())
+                .filter(found -> found.last().index() > usableIndex())
+                .map(found ->
+                        new DataDirectory(log, Optional.of(other.database()), damage, Optional.of(found), entries));
     }
 
     /**

@@ -36,9 +36,17 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
             damage = both(damage, "the database is missing");
         }
         Optional<UsablePart> part = damage.isEmpty() ? Optional.empty() : UsablePart.of(database, reader.contents());
-        return log.exists() || part.isPresent()
-                ? Optional.of(new DataDirectory(log, database, damage, part))
+        return log.exists()
+                        || (part.isPresent()
+                                && database.filter(StartCheck::wasUsed).isPresent())
+                ? Optional.of(new DataDirectory(
+                        log, database, damage, part, reader.contents().entries()))
                 : Optional.empty();
+    }
+
+    /** A member that is started without data leaves a database, too. */
+    private static boolean wasUsed(MemberDatabase database) {
+        return database.revision() > 1 || !database.cluster().users().isEmpty();
     }
 
     private static Optional<String> both(Optional<String> first, String second) {

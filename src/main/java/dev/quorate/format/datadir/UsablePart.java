@@ -10,8 +10,13 @@ import java.util.Optional;
  * @param applied the index of the last entry in the database; 0 if the database is not used, and the log has all entries from
  *     the first
  * @param last the last entry that is kept. Its term is 0 if only a database of etcd 3.4 is left
+ * @param other the database that is used in place of its own
  */
-public record UsablePart(long applied, LogPosition last, LogEntries entries) {
+public record UsablePart(long applied, LogPosition last, LogEntries entries, Optional<OtherDatabase> other) {
+
+    public UsablePart(long applied, LogPosition last, LogEntries entries) {
+        this(applied, last, entries, Optional.empty());
+    }
 
     /**
      * Empty if nothing can be saved.
@@ -28,6 +33,19 @@ public record UsablePart(long applied, LogPosition last, LogEntries entries) {
                         entries));
         return fromDatabase.or(
                 () -> entries.endAfter(0).filter(_ -> !log.isRestored()).map(last -> new UsablePart(0, last, entries)));
+    }
+
+    /** Empty unless {@code entries} continue the history that {@code other} has. */
+    static Optional<UsablePart> on(OtherDatabase other, LogEntries entries, long commitIndex) {
+        StoredCluster stored = other.database().cluster();
+        long applied = stored.consistentIndex();
+        // Without the term, or the entry that it is of, only a committed entry is sure to be the same in all logs.
+        boolean same = stored.term() > 0 && entries.endAfter(applied - 1).isPresent()
+                ? entries.has(new LogPosition(stored.term(), applied))
+                : commitIndex >= applied;
+        return entries.endAfter(applied)
+                .filter(_ -> applied > 0 && same)
+                .map(last -> new UsablePart(applied, last, entries, Optional.of(other)));
     }
 
     /** Before 3.5, the database does not have the term. */
@@ -49,6 +67,10 @@ public record UsablePart(long applied, LogPosition last, LogEntries entries) {
 
     /** {@code its database and its log up to index 812}. */
     public String text() {
+        if (other.isPresent()) {
+            return "its log up to index %d on top of %s"
+                    .formatted(last.index(), other.get().text());
+        }
         if (!usesDatabase()) {
             return "its log up to index " + last.index();
         }

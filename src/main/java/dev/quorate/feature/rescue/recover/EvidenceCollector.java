@@ -144,7 +144,10 @@ final class EvidenceCollector {
                                 Objects.requireNonNull(found.get(name)),
                                 Optional.ofNullable(findings.get(name))))
                         .toList();
-                List<MemberEvidence> all = Stream.concat(members.stream(), others(endpoints, layouts))
+                List<MemberEvidence> all = Stream.concat(
+                                (endpoints.quorum() ? members : MemberEvidence.combined(members, cluster.home()))
+                                        .stream(),
+                                others(endpoints, layouts))
                         .toList();
                 return evidence(
                         assessed,

@@ -3,10 +3,15 @@ package dev.quorate.feature.rescue.recover;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.feature.rescue.recover.plan.CombinedData;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -91,6 +96,25 @@ record MemberEvidence(
     /** Whether its configuration or unit is not as the cluster file wants it. */
     boolean misconfigured() {
         return findings.filter(found -> !found.differences().isEmpty()).isPresent();
+    }
+
+    /** Each of {@code members} with the database on which its log keeps most. */
+    static List<MemberEvidence> combined(List<MemberEvidence> members, ClusterHome home) throws InterruptedException {
+        Map<String, DataDirectory> all = new HashMap<>();
+        members.forEach(member -> member.data().ifPresent(data -> all.put(member.name(), data)));
+        var combined = new CombinedData(all, CombinedData.snapshotsOf(home));
+        List<MemberEvidence> best = new ArrayList<>();
+        for (MemberEvidence member : members) {
+            best.add(
+                    member.data().isEmpty()
+                            ? member
+                            : member.with(combined.bestFor(member.data().get())));
+        }
+        return best;
+    }
+
+    private MemberEvidence with(DataDirectory data) {
+        return new MemberEvidence(name, state, listed, host, trouble, findings.map(found -> found.with(data)));
     }
 
     static String names(List<MemberEvidence> members) {

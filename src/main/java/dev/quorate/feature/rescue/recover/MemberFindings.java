@@ -52,6 +52,10 @@ record MemberFindings(
                         : ScheduleStatus.of(layout).flatMap(ScheduleStatus::age).map(clock.instant()::minus));
     }
 
+    MemberFindings with(DataDirectory other) {
+        return new MemberFindings(Optional.of(other), reason, differences, certificates, installation, lastBackup);
+    }
+
     private static List<String> differences(NodeLayout layout, boolean adopted) throws InterruptedException {
         List<String> differences = new ArrayList<>();
         if (differs(MemberSteps.writeConfiguration(layout, "", adopted))) {

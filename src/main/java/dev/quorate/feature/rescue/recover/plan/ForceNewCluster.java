@@ -58,7 +58,8 @@ final class ForceNewCluster implements RecoveryOperation {
         RestoreStages stages = new RestoreStages(context, recovery.options(), record);
         Path file = context.home().directory().resolve("snapshots").resolve("survivor-" + record.mark() + ".db");
         int voters = voters(context.home(), context.spec());
-        SurvivorChoice choice = new SurvivorChoice(cluster, stages.nodes(), voters, from);
+        SurvivorChoice choice =
+                new SurvivorChoice(cluster, stages.nodes(), voters, from, CombinedData.snapshotsOf(context.home()));
         SalvageData step = new SalvageData(
                 choice, file, new HostRestoreTools(context.tools().binaries()), this::found);
         salvage = Optional.of(step);

@@ -1,7 +1,10 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.snapshot.DownloadedSnapshot;
@@ -9,6 +12,7 @@ import dev.quorate.change.snapshot.RestoreRequest;
 import dev.quorate.change.snapshot.VerifiedSnapshot;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.datadir.OtherDatabase;
 import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import java.io.BufferedOutputStream;
@@ -17,13 +21,16 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Turns what is usable of a damaged data directory into a snapshot. The directory is only read. A new member on the same host
- * begins with its database, or with none, and etcd applies the undamaged entries that follow.
+ * begins with its database, another one or none, and etcd applies the undamaged entries that follow.
+ *
+ * @param members all, one of which may have that other database
  */
-record PartialSalvage(Node node, UsablePart part, HostRestoreTools tools) {
+record PartialSalvage(Node node, UsablePart part, HostRestoreTools tools, List<Node> members) {
 
     private static final String PEER = "http://127.0.0.1:2380";
     private static final ShellScript APPEND =
@@ -37,7 +44,7 @@ record PartialSalvage(Node node, UsablePart part, HostRestoreTools tools) {
         }
         Path directory = DataSalvage.workDirectory(node);
         host.run(DataSalvage.COPY.changes("", "", directory)).orThrow();
-        begin(directory);
+        begin(directory, file.resolveSibling(file.getFileName() + ".base"));
         long last = append(directory, file.resolveSibling(file.getFileName() + ".entries"));
         DataSalvage.applyLog(node, directory);
         VerifiedSnapshot snapshot = DownloadedSnapshot.save(
@@ -53,21 +60,53 @@ record PartialSalvage(Node node, UsablePart part, HostRestoreTools tools) {
         return member.resolve("snap").resolve("db");
     }
 
-    /** Makes the data directory of the new member. */
-    private void begin(Path directory) throws InterruptedException {
+    /** Makes the data directory of the new member. Another member's database gets there by way of the file {@code local}. */
+    private void begin(Path directory, Path local) throws InterruptedException {
         if (!part.usesDatabase()) {
             DataSalvage.applyLog(node, directory);
             return;
         }
+        Path database = part.other().isPresent()
+                ? fetch(part.other().get(), local, directory.resolve("other.db"))
+                : database(node.data());
         tools.on(node, directory)
                 .restore(
                         node.host(),
                         new RestoreRequest(
-                                database(node.data()),
+                                database,
                                 new RestoreRequest.Directories(directory.resolve("data"), Optional.empty()),
                                 new RestoreRequest.Member("survivor", PEER, "survivor=" + PEER, "survivor"),
                                 true,
                                 new RestoreRequest.Tuning(0, 0)));
+    }
+
+    private Path fetch(OtherDatabase other, Path local, Path target) throws InterruptedException {
+        if (other.snapshot().isPresent()) {
+            node.host().files().upload(other.snapshot().get(), target, FileAccess.PRIVATE);
+            return target;
+        }
+        Node owner = members.stream()
+                .filter(member -> member.name().equals(other.name()))
+                .findFirst()
+                .orElseThrow();
+        DownloadedSnapshot.save(owner.host(), database(owner.data()), local, this::requireUnchanged);
+        node.host().files().upload(local, target, FileAccess.PRIVATE);
+        try {
+            Files.delete(local);
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(local, e);
+        }
+        return target;
+    }
+
+    /** Entries must not be applied twice. */
+    private void requireUnchanged(VerifiedSnapshot copy) {
+        if (copy.lastIndex() != part.applied()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the database that the log of %s continues has changed while it was read".formatted(node.name()),
+                    "no data was changed; run it again");
+        }
     }
 
     /** Adds the entries to its log by way of the file {@code local}, and returns the index of the last. */

@@ -64,6 +64,7 @@ final class SalvageData extends InformedStep<Survivors> {
         Optional<UsablePart> part = best.data().part();
         changes.add("copy the %sdata of %s on its host"
                 .formatted(part.isPresent() ? "undamaged " : "", best.node().name()));
+        part.flatMap(UsablePart::other).ifPresent(other -> changes.add("copy " + other.text() + " there"));
         if (part.map(UsablePart::usesLog).orElse(true)) {
             changes.add("apply the %s to the copy, with etcd cut off from the network"
                     .formatted(part.isPresent() ? "undamaged log entries" : "whole log"));
@@ -79,7 +80,7 @@ final class SalvageData extends InformedStep<Survivors> {
         Optional<UsablePart> part = best.data().part();
         salvaged = Optional.of(
                 part.isPresent()
-                        ? new PartialSalvage(best.node(), part.get(), tools).saveTo(file)
+                        ? new PartialSalvage(best.node(), part.get(), tools, choice.nodes()).saveTo(file)
                         : new DataSalvage(best).saveTo(file));
     }
 

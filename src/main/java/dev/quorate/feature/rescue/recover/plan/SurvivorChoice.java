@@ -2,9 +2,11 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The members whose data a new cluster may be made from.
@@ -12,19 +14,29 @@ import java.util.Optional;
  * @param cluster its name
  * @param voters number of members that the cluster had
  * @param from the member that the operator has chosen, whatever the others have
+ * @param snapshots files on this machine that a member's log may continue
  */
-record SurvivorChoice(String cluster, List<Node> nodes, int voters, Optional<String> from) {
+record SurvivorChoice(String cluster, List<Node> nodes, int voters, Optional<String> from, List<Path> snapshots) {
 
     SurvivorChoice {
         nodes = List.copyOf(nodes);
     }
 
     Survivors read() throws InterruptedException {
-        return Survivors.of(
-                nodes.stream()
-                        .filter(node -> from.map(node.name()::equals).orElse(true))
-                        .toList(),
-                voters);
+        List<Survivor> chosen = Survivors.look(nodes.stream()
+                .filter(node -> from.map(node.name()::equals).orElse(true))
+                .toList());
+        boolean needsOthers =
+                from.isPresent() && chosen.stream().anyMatch(each -> each.data().mayGainByOtherDatabase());
+        var combined = new CombinedData(
+                (needsOthers ? Survivors.look(nodes) : chosen)
+                        .stream().collect(Collectors.toMap(each -> each.node().name(), Survivor::data)),
+                snapshots);
+        List<Survivor> best = new ArrayList<>();
+        for (Survivor each : chosen) {
+            best.add(new Survivor(each.node(), combined.bestFor(each.data())));
+        }
+        return Survivors.ranked(best, voters);
     }
 
     /** Why no new cluster may be made from {@code found}; empty if one may. */

@@ -33,11 +33,19 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
      * @param voters number of members that the cluster had, if the data does not tell
      */
     static Survivors of(List<Node> nodes, int voters) throws InterruptedException {
-        List<Survivor> all = new ParallelWork(AT_ONCE)
-                .all(nodes, Survivors::look).stream()
-                        .flatMap(Optional::stream)
-                        .sorted(Comparator.comparing(Survivor::data, DataDirectory.BEST_FIRST))
-                        .toList();
+        return ranked(look(nodes), voters);
+    }
+
+    /** Those of {@code nodes} that have data. */
+    static List<Survivor> look(List<Node> nodes) throws InterruptedException {
+        return new ParallelWork(AT_ONCE)
+                .all(nodes, Survivors::look).stream().flatMap(Optional::stream).toList();
+    }
+
+    static Survivors ranked(List<Survivor> members, int voters) {
+        List<Survivor> all = members.stream()
+                .sorted(Comparator.comparing(Survivor::data, DataDirectory.BEST_FIRST))
+                .toList();
         int known = all.stream()
                 .mapToInt(survivor -> survivor.data().voters())
                 .filter(number -> number > 0)

@@ -19,7 +19,7 @@ class SurvivorsTest {
 
     @Test
     void aChosenMemberWithoutDataIsRefused() {
-        SurvivorChoice choice = new SurvivorChoice("prod", List.of(), 3, Optional.of("etcd1"));
+        SurvivorChoice choice = new SurvivorChoice("prod", List.of(), 3, Optional.of("etcd1"), List.of());
 
         assertThat(choice.refusal(new Survivors(List.of(), List.of(), 3)))
                 .contains(StepState.blocked(
@@ -28,7 +28,7 @@ class SurvivorsTest {
 
     @Test
     void aChosenMemberIsUsedEvenIfItHasAQuorumOfItsOwn() {
-        SurvivorChoice choice = new SurvivorChoice("prod", List.of(), 3, Optional.of("etcd1"));
+        SurvivorChoice choice = new SurvivorChoice("prod", List.of(), 3, Optional.of("etcd1"), List.of());
 
         assertThat(choice.refusal(new Survivors(List.of(survivor(7, 9, Optional.empty())), List.of(), 1)))
                 .isEmpty();
