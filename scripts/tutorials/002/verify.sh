@@ -37,7 +37,7 @@ yaml=/etc/etcd/etcd.conf.yml
 settings "option" $yaml ': ' "name=etcd$number" data-dir=/var/lib/etcd "listen-peer-urls=https://$address:2380" logger=zap log-level=info \
     "initial-advertise-peer-urls=https://etcd$number.vagrant:2380" "advertise-client-urls=https://etcd$number.vagrant:2379" \
     initial-cluster=etcd1=https://etcd1.vagrant:2380,etcd2=https://etcd2.vagrant:2380,etcd3=https://etcd3.vagrant:2380 \
-    initial-cluster-state=new
+    initial-cluster-state=existing
 holds "clients everywhere" grep -qE '^listen-client-urls: "?https://0.0.0.0:2379' $yaml
 holds "a token of its own" grep -qE '^initial-cluster-token: .{12}' $yaml
 fails "the token of the original" grep -q '^initial-cluster-token: "\?etcd-cluster-0' $yaml

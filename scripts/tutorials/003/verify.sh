@@ -54,7 +54,7 @@ settings "option" $yaml ': ' "name=$host" data-dir=/var/lib/etcd "listen-peer-ur
     "listen-client-urls=https://$address:2379,https://127.0.0.1:2379" \
     "listen-metrics-urls=http://$address:2381,http://127.0.0.1:2381" "initial-cluster=$initial" \
     "initial-advertise-peer-urls=https://$host.kloud.lan:2380" "advertise-client-urls=https://$host.kloud.lan:2379" \
-    initial-cluster-token=My_Secret_Token initial-cluster-state=new tls-min-version=TLS1.2 tls-max-version=TLS1.3
+    initial-cluster-token=My_Secret_Token initial-cluster-state=existing tls-min-version=TLS1.2 tls-max-version=TLS1.3
 same "both sides show certificates" "$(grep -c '^  client-cert-auth: true$' $yaml)" 2
 
 serves etcd etcd

@@ -1,5 +1,7 @@
 package dev.quorate.testing;
 
+import java.nio.file.attribute.FileTime;
+import java.nio.file.Files;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdVersion;
@@ -182,7 +184,22 @@ public final class LocalCluster implements AutoCloseable {
         return hosts.open(spec).of(spec.member(member).orElseThrow());
     }
 
-    /** Saves a snapshot, for operations that take one before they change anything. */
+    /** Where the files of {@code member} are. */
+public NodeLayout layout(String member) {
+return known().layouts(each -> host(each.name())).stream().filter(layout -> layout.member().name().equals(member)).findFirst().orElseThrow();
+}
+
+/** Leaves the files of {@code member} as earlier releases wrote them: without data, it starts a new cluster. */
+public void allowEmptyStart(String member) throws IOException {
+NodeLayout layout = layout(member);
+for (Path file : List.of(layout.node().configuration().file(), layout.spec().service().file())) {
+FileTime changed = Files.getLastModifiedTime(file);
+Files.writeString(file, Files.readString(file).replaceAll("(?i)(cluster.state\\W+)existing", "$1new"));
+Files.setLastModifiedTime(file, changed);
+}
+}
+
+/** Saves a snapshot, for operations that take one before they change anything. */
     public static void save(EtcdClient client, Path file) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             client.maintenance().snapshot(client.endpoints().getFirst(), (part, _) -> channel.write(part));

@@ -72,7 +72,10 @@ public record ClusterHome(Path directory) {
         return directory.resolve("journal").resolve("joined");
     }
 
-    /** See {@link RevisionRecord}. */
+    /** Records what the cluster is: its ID, its members, and those that recoveries have left out. */
+public Path identity() { return directory.resolve("journal").resolve("identity"); }
+
+/** See {@link RevisionRecord}. */
     public Path revision() {
         return directory.resolve("journal").resolve("revision");
     }

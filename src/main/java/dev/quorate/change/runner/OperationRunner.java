@@ -1,5 +1,6 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.base.failure.Failure;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.KeptClients;
@@ -256,7 +257,8 @@ public final class OperationRunner {
     }
 
     private static Plan plan(ClusterOperation operation, OperationContext context) {
-        return new Plan(operation.name(), "run '" + operation.name() + "' again", operation.plan(context));
+        try { operation.survey(context); } catch (InterruptedException e) { throw new OperatorException(Failure.INTERRUPTION, e); }
+return new Plan(operation.name(), "run '" + operation.name() + "' again", operation.plan(context));
     }
 
     /** How a client on this machine connects to the cluster. */

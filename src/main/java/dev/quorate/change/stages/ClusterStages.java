@@ -1,5 +1,6 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.change.step.member.PreventEmptyStart;
 import static dev.quorate.change.operation.OperationContext.nodes;
 
 import dev.quorate.adapter.etcd.Endpoint;
@@ -21,7 +22,7 @@ import dev.quorate.change.step.host.PrepareDirectories;
 import dev.quorate.change.step.host.WriteProfile;
 import dev.quorate.change.step.member.AwaitHealthy;
 import dev.quorate.change.step.member.CheckMembers;
-import dev.quorate.change.step.member.CheckStoppedData;
+
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.ParkFormerData;
 import dev.quorate.change.step.member.ParkLeftovers;
@@ -93,11 +94,10 @@ public final class ClusterStages {
                     .filter(ClusterStages::moves)
                     .map(member -> member.layout().member().name())
                     .collect(Collectors.toSet());
-            RunningCluster running = asItWas();
-            steps.add(new CheckMembers(expected, onRecord, running, moving));
-            steps.add(new CheckStoppedData(nodes(cluster.current()), running));
+            steps.add(new CheckMembers(expected, onRecord, asItWas(), moving));
         }
-        steps.addAll(source.checks(hosts()));
+        steps.add(new CheckRecord(cluster, options.park()));
+steps.addAll(source.checks(hosts()));
         steps.addAll(source.packageChecks(reached));
         return new Stage("check hosts", Stage.Order.PARALLEL, steps);
     }
@@ -275,7 +275,16 @@ public final class ClusterStages {
                 Function.identity());
     }
 
-    public Stage rememberMembers() {
+    /** Belongs after the cluster has formed. */
+public Stage preventEmptyStart() {
+return Stage.parallel(cluster.current(), layout -> new PreventEmptyStart(layout, cluster.home().isAdopted()));
+}
+
+public Stage recordCluster() {
+return Stage.of(new RecordCluster(cluster, OperationContext.current(cluster.all()), List.of())).onlyIf(!current().isEmpty());
+}
+
+public Stage rememberMembers() {
         return Stage.of(cluster.remember(names(OperationContext.current(cluster.all()))));
     }
 
@@ -293,7 +302,9 @@ public final class ClusterStages {
             joined.add(member);
             serving.add(member);
             joining.add(Stage.of(cluster.awaitHealthy(List.copyOf(serving))));
-            joining.add(Stage.of(cluster.remember(names(joined))));
+            joining.add(Stage.of(new RecordCluster(cluster, List.copyOf(joined), List.of())));
+joining.add(Stage.of(new PreventEmptyStart(member, false)));
+joining.add(Stage.of(cluster.remember(names(joined))));
             joining.forEach(stage -> stages.add(stage.inBranch("newcomers")));
         }
         return stages;

@@ -65,6 +65,8 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
                         stages.moveMembers(),
                         stages.awaitHealthy(),
                         stages.rememberMembers(),
+stages.preventEmptyStart().onlyIf(!cluster.home().isAdopted()),
+stages.recordCluster().onlyIf(!cluster.home().isAdopted()),
                         ObsoleteRules.afterEdit(cluster)),
                 dropFormerAddresses(cluster),
                 stages.joinMembers(),

@@ -1,5 +1,7 @@
 package dev.quorate.change.view;
 
+import dev.quorate.change.step.member.PreventEmptyStart;
+import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -37,8 +39,7 @@ public record DriftView(PlanView plan, List<StepOutcome> differences, List<StepO
         List<StepOutcome> needed = report.outcomes().stream()
                 .filter(outcome -> outcome.failure().isEmpty())
                 .filter(outcome -> outcome.before() instanceof StepState.Needed
-                        && outcome.step().changes())
-                .toList();
+                        && outcome.step().changes() && !isGuard(outcome)).toList();
         Set<String> differing = new LinkedHashSet<>();
         needed.stream()
                 .filter(outcome -> !isRestart(outcome))
@@ -58,7 +59,12 @@ public record DriftView(PlanView plan, List<StepOutcome> differences, List<StepO
         return outcome.step().title().equals(RestartMember.TITLE);
     }
 
-    public boolean agrees() {
+    /** What {@code cluster guard} adds is not in the cluster file. */
+private static boolean isGuard(StepOutcome outcome) {
+return outcome.before() instanceof StepState.Needed && Set.of(PreventEmptyStart.TITLE, RecordCluster.TITLE).contains(outcome.step().title());
+}
+
+public boolean agrees() {
         return differences.isEmpty();
     }
 
@@ -98,7 +104,10 @@ public record DriftView(PlanView plan, List<StepOutcome> differences, List<StepO
             out.words("cluster up would also restart %s: %s"
                     .formatted(targets(alike), alike.first().why()));
         }
-        plan.warnings().forEach(warning -> out.words("warning: " + warning));
+        for (AlikeRows alike : rows(plan.report().outcomes().stream().filter(DriftView::isGuard).toList())) {
+out.words("cluster up would also %s: %s".formatted(alike.first().step(), targets(alike)));
+}
+plan.warnings().forEach(warning -> out.words("warning: " + warning));
         out.words(summary());
     }
 

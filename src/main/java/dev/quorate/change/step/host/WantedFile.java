@@ -46,14 +46,14 @@ public record WantedFile(Host host, RenderedFile wanted, boolean joined, Content
 
     public StepState judge(Optional<PresentFile> found) throws InterruptedException {
         if (found.isEmpty()) {
-            return StepState.needed(wanted.path() + " is missing", TextDifference.of("", wanted.content()));
+            return StepState.needed(wanted.path() + " is missing", TextDifference.of("", content()));
         }
         String present = text(found.get());
         if (!says(present)) {
             if (meaning.holds(host)) {
                 return StepState.done("says the same in other words");
             }
-            return StepState.needed(wanted.path() + " is different", TextDifference.of(present, withStateOf(present)));
+            return StepState.needed(wanted.path() + " is different", TextDifference.of(present, content()));
         }
         if (!wanted.access().heldBy(found.get().facts())) {
             return StepState.needed(
@@ -74,15 +74,11 @@ public record WantedFile(Host host, RenderedFile wanted, boolean joined, Content
         return joined ? BEGINNING.matcher(text).replaceAll("$1$2") : text;
     }
 
-    /**
-     * Keeps the state {@code existing} of a member that joined: if it is started empty by mistake, it must not create a
-     * cluster of its own.
-     */
-    private String withStateOf(String present) {
-        Matcher state = STATE.matcher(present);
-        boolean keep = joined && state.find() && state.group().endsWith("existing");
-        return keep ? STATE.matcher(wanted.content()).replaceAll("$1existing") : wanted.content();
-    }
+    /** A member that has joined gets the state {@code existing}: if it is started empty, it must not create a cluster. */
+private String content() { return joined ? asJoined(wanted.content()) : wanted.content(); }
+
+/** {@code text} with the state {@code existing}. */
+public static String asJoined(String text) { return STATE.matcher(text).replaceAll("$1existing"); }
 
     /**
      * Does not write the content again if only the access is wrong, because the modification time shows when the content
@@ -94,7 +90,7 @@ public record WantedFile(Host host, RenderedFile wanted, boolean joined, Content
             host.files().setAccess(wanted.path(), wanted.access());
             return;
         }
-        byte[] content = withStateOf(present).getBytes(StandardCharsets.UTF_8);
+        byte[] content = content().getBytes(StandardCharsets.UTF_8);
         host.files().write(wanted.path(), content, wanted.access());
     }
 }

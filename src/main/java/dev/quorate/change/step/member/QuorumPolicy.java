@@ -64,11 +64,9 @@ public final class QuorumPolicy {
 
     /** The members that stay need a quorum, and so does the cluster now: it has to agree to the removal. */
     public static Decision mayLeave(ClusterState state, long id) {
-        List<MemberState> staying = state.members().stream()
-                .filter(each -> each.member().id() != id)
-                .toList();
         Quorum now = state.votes();
-        Quorum after = new ClusterState(state.clusterId(), staying, state.decides()).votes();
+Quorum after = state.members().stream().filter(each -> each.member().id() == id && each.votes()).findFirst()
+.map(leaving -> leaving.healthy() ? now.afterRemovingHealthy() : now.afterRemovingUnhealthy()).orElse(now);
         if (after.present() && !state.quorum()) {
             return new Decision(false, now, "to remove it");
         }

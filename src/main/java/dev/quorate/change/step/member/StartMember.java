@@ -1,5 +1,7 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.change.identity.RecordCopies;
+import dev.quorate.change.node.StartGuard;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.Services;
@@ -22,8 +24,7 @@ public final class StartMember extends InformedStep<StartMember.Found> {
 
     static final String TITLE = "start member";
 
-    /** Members that wait for the vote of this one accept connections and do not answer, so this time is often used up. */
-    private static final Duration TO_ASK_THE_OTHERS = Duration.ofSeconds(3);
+    
 
     private final Node node;
     private final Optional<RunningCluster> cluster;
@@ -57,11 +58,10 @@ public final class StartMember extends InformedStep<StartMember.Found> {
         return node.name();
     }
 
-    @Override
-    public int turn() throws InterruptedException {
-        foresee();
-        return super.turn();
-    }
+    /** Paused members go first: they are among those that a stopped one is compared with. */
+@Override public int turn() throws InterruptedException {
+if (node.joined() && cluster.isPresent()) { return node.state() == State.PAUSED ? -1 : 0; }
+foresee(); return super.turn(); }
 
     @Override
     protected Found find() throws InterruptedException {
@@ -84,8 +84,14 @@ public final class StartMember extends InformedStep<StartMember.Found> {
         if (withoutLog.isPresent() || cluster.isEmpty()) {
             return withoutLog;
         }
-        StepState compared = new CheckStoppedData(List.of(node), cluster.get()).inspect(TO_ASK_THE_OTHERS);
-        return compared instanceof StepState.Blocked blocked ? Optional.of(blocked) : Optional.empty();
+        Optional<StepState.Blocked> leftOut = leftOut();
+return leftOut.isPresent() ? leftOut : new StoppedData(node, cluster.get()).refusal();
+}
+
+/** A fenced host has the record of the recovery, which the console of another operator may not know of. */
+private Optional<StepState.Blocked> leftOut() throws InterruptedException {
+return RecordCopies.on(node).filter(record -> record.leavesOut(node)).map(_ -> new StepState.Blocked(
+   node.name() + " was left out of a recovery, and has data of the old cluster", "run recover to see how to add it again"));
     }
 
     /**
@@ -130,7 +136,8 @@ public final class StartMember extends InformedStep<StartMember.Found> {
             services.resume(node.service());
             return;
         }
-        services.start(node.service());
+        new StartGuard(node).allowStart();
+services.start(node.service());
         started = true;
     }
 }

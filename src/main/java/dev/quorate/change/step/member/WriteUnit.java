@@ -1,5 +1,6 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.change.node.StartGuard;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.PresentFile;
@@ -146,8 +147,7 @@ public final class WriteUnit extends InformedStep<Optional<PresentFile>> {
     }
 
     private List<String> warnings(List<String> additions) {
-        return additions.stream()
-                .map(path -> path + " changes " + unit.name()
+        return additions.stream().filter(path -> !StartGuard.isDropIn(path)).map(path -> path + " changes " + unit.name()
                         + ", which is not in the cluster file: to keep the change, set it in the cluster file;"
                         + " then delete this file")
                 .toList();

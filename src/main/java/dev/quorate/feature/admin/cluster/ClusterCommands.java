@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** {@code cluster plan}, {@code up}, {@code drift}, {@code restart} and {@code down}. */
+/** {@code cluster plan}, {@code up}, {@code drift}, {@code restart}, {@code guard} and {@code down}. */
 public final class ClusterCommands implements CommandGroup {
 
     private static final Flag<Boolean> FULL = Flag.bool("full", "shows new files in full, and each host separately");
@@ -95,7 +95,8 @@ public final class ClusterCommands implements CommandGroup {
                         .flags(PlanHash.APPROVE)
                         .details(ClusterHelp.RESTART)
                         .runs(this::restart),
-                command(choice, "down", "Removes a cluster, or one member, from its hosts", Effect.DESTROYS)
+                guard(),
+command(choice, "down", "Removes a cluster, or one member, from its hosts", Effect.DESTROYS)
                         .example("cluster down prod")
                         .flags(MEMBER, PURGE, LAST)
                         .flags(PlanHash.APPROVE)
@@ -103,7 +104,13 @@ public final class ClusterCommands implements CommandGroup {
                         .runs(this::down));
     }
 
-    /** A command {@code cluster WORD} that works on the hosts of a cluster. */
+    private CommandSpec guard() {
+return command(choice, "guard", "Prevents members from starting without their data", Effect.DISRUPTS)
+.example("cluster guard prod").flags(PlanHash.APPROVE).details(ClusterHelp.GUARD)
+.runs(line -> operations.get().run(line, choice.cluster(line), new GuardCluster()));
+}
+
+/** A command {@code cluster WORD} that works on the hosts of a cluster. */
     static CommandSpec.Builder command(ClusterChoice choice, String word, String summary, Effect effect) {
         return CommandSpec.named("cluster " + word, summary)
                 .group("Cluster")

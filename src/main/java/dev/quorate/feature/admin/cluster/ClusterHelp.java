@@ -73,7 +73,16 @@ final class ClusterHelp {
         cluster file; 1 if a step failed; %s\
         """.formatted(STATUSES);
 
-    static final String DOWN = """
+    static final String GUARD = """
+        Members that have lost their data, or whose disk is not mounted, would start an empty cluster with the old ID. \
+        This command adds a drop-in to their unit that refuses such a start, sets initial-cluster-state to existing, and \
+        records the ID and the members of the cluster on its hosts. No member is restarted.
+
+        'cluster up' does the same, except for an adopted cluster. The files of an adopted cluster are not changed: it gets \
+        only the drop-in and the record.\
+        """;
+
+static final String DOWN = """
         Shows the plan and asks for the name of the cluster or member, then stops the members and removes their \
         units, programs, files and the user that 'cluster up' created. The data is moved aside to a directory that \
         the plan shows and only root can read; --purge deletes it instead. A single member first leaves the \

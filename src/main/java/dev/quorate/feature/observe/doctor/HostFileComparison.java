@@ -31,7 +31,8 @@ record HostFileComparison(Set<String> members) implements ClusterOperation {
                 stages.writeConfigurations(),
                 stages.writeUnits(),
                 stages.configureFirewalls(),
-                stages.writeProfiles());
+                stages.writeProfiles(),
+stages.preventEmptyStart());
     }
 
     @Override

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members lose their data at the same time and are started again, as systemd does, so that they create an empty cluster. */
+/** Members of an earlier release lose their data at the same time and are started again, as systemd does, so that they create an empty cluster. */
 @Timeout(300)
 class StartedEmptyIT {
 
@@ -68,7 +68,7 @@ class StartedEmptyIT {
         assertThat(cluster.missing(List.of("kept"))).isEmpty();
     }
 
-    private void startEmpty(String... members) throws InterruptedException {
+    private void startEmpty(String... members) throws Exception {
         List<Node> nodes = cluster.known().layouts(member -> cluster.host(member.name())).stream()
                 .map(NodeLayout::node)
                 .filter(node -> List.of(members).contains(node.name()))
@@ -76,6 +76,7 @@ class StartedEmptyIT {
         for (Node node : nodes) {
             node.host().services().kill(node.service());
             node.host().files().delete(node.data());
+cluster.allowEmptyStart(node.name());
         }
         for (Node node : nodes) {
             node.host().services().start(node.service());

@@ -1,5 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.change.home.AppliedFile;
+import dev.quorate.change.identity.LeftOutMember;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.failure.ExitCode;
@@ -46,7 +48,8 @@ final class Recovery {
     private final Set<String> without;
     private final Clock clock;
     private Optional<Instant> begun = Optional.empty();
-    private Optional<RevisionBump> revision = Optional.empty();
+    private Optional<RecoveryRecord> record = Optional.empty();
+private Optional<RevisionBump> revision = Optional.empty();
     private List<String> warnings = List.of();
     /** Of the interrupted recovery that this one continues. */
     private Optional<RecoveryPhase> continued = Optional.empty();
@@ -90,8 +93,8 @@ final class Recovery {
         return members;
     }
 
-    /** The record of an interrupted recovery of the same {@code subject}, or a new one. */
-    RecoveryRecord record(OperationContext context, String subject, Optional<Path> snapshot, Optional<String> from) {
+    /** Finds an interrupted recovery of the same {@code subject}, and the highest revision. */
+void survey(OperationContext context, String subject, Optional<Path> snapshot, Optional<String> from) throws InterruptedException {
         RecoveryRecord fresh = fresh(
                 context.spec(),
                 subject,
@@ -99,11 +102,9 @@ final class Recovery {
                 new RecoveryRequest(snapshot, from, Optional.empty(), bump, without),
                 RevisionBump.highestIn(context));
         RecoveryRecord found = RecoveryRecord.of(context.home(), fresh);
-        continued = Optional.of(found)
-                .filter(record -> !record.equals(fresh))
-                .map(record -> phase(record, context))
-                .filter(phase -> phase != RecoveryPhase.OBSOLETE);
-        RecoveryRecord used = continues() ? found : fresh;
+        continued = found.equals(fresh) ? Optional.empty() : Optional.of(RecoveryPhase.of(found, OperationContext.nodes(context.reached()))).filter(phase -> phase != RecoveryPhase.OBSOLETE);
+RecoveryRecord used = continues() ? found : fresh;
+record = Optional.of(used);
         revision = Optional.of(
                 new RevisionBump(bump, used.highest(), context.spec().etcd().version()));
         warnings = Stream.of(
@@ -111,10 +112,12 @@ final class Recovery {
                         ClientAdvice.aboutV2Keys(OperationContext.nodes(context.reached())))
                 .flatMap(Optional::stream)
                 .toList();
-        return used;
-    }
+        }
 
-    /** What else the recovery of the last {@link #record} costs. */
+/** The record of the interrupted recovery that the last {@link #survey} has found, or a new one. */
+RecoveryRecord record() { return record.orElseThrow(); }
+
+    /** What else the recovery of the last {@link #survey} costs. */
     List<String> warnings() {
         return warnings;
     }
@@ -126,13 +129,7 @@ final class Recovery {
                 context.home(), fresh(context.spec(), request.line(), context.timestamp(), request, 0));
     }
 
-    private static RecoveryPhase phase(RecoveryRecord interrupted, OperationContext context) {
-        try {
-            return RecoveryPhase.of(interrupted, OperationContext.nodes(context.reached()));
-        } catch (InterruptedException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
-        }
-    }
+    
 
     /** Whether an interrupted recovery of the same {@code subject} is on record. Only the hosts tell whether it can be continued. */
     boolean isOnRecord(KnownCluster cluster, String subject) {
@@ -142,7 +139,7 @@ final class Recovery {
                 .isPresent();
     }
 
-    /** Whether {@link #record} has returned that of an interrupted recovery. */
+    /** Whether {@link #record} is that of an interrupted recovery. */
     boolean continues() {
         return continued.isPresent();
     }
@@ -172,9 +169,7 @@ final class Recovery {
     /** Checks that members do not still serve on hosts that it leaves out. Without a client certificate, all would seem down. */
     Stage checkLeftOut(OperationContext context) {
         context.requireClientCertificate();
-        List<NodeLayout> leftOut = context.all().stream()
-                .filter(layout -> without.contains(layout.member().name()) || hasOtherHost(layout))
-                .toList();
+        List<NodeLayout> leftOut = leavingHosts(context);
         Set<String> names =
                 leftOut.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
         return Stage.of(new CheckLeftOut(
@@ -184,7 +179,21 @@ final class Recovery {
                 .onlyIf(!leftOut.isEmpty());
     }
 
-    /** Not at the new hosts, where the members of an interrupted recovery may serve. */
+    private List<NodeLayout> leavingHosts(OperationContext context) {
+return context.all().stream().filter(layout -> without.contains(layout.member().name()) || hasOtherHost(layout)).toList();
+}
+
+/** The members of the old cluster whose hosts take no part. */
+List<LeftOutMember> leftOut(OperationContext context) {
+return leavingHosts(context).stream().flatMap(layout -> atOldHosts(context, List.of(layout)).settings().endpoints().stream().limit(1)
+  .map(endpoint -> LeftOutMember.of(layout.member().name(), hasOtherHost(layout) ? formerAddress(context, layout) : layout.member().address(), endpoint))).toList();
+}
+
+private static String formerAddress(OperationContext context, NodeLayout layout) {
+return AppliedFile.of(context.cluster()).flatMap(applied -> applied.member(layout.node().formerName())).orElse(layout.member()).address();
+}
+
+/** Not at the new hosts, where the members of an interrupted recovery may serve. */
     private static RunningCluster atOldHosts(OperationContext context, List<NodeLayout> members) {
         List<Endpoint> endpoints = members.stream()
                 .flatMap(member -> hasOtherHost(member)

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.home.JoinedMembers;
@@ -74,7 +75,8 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
         return Stage.sequence(
                 List.of(
                         Stage.parallel(context.current(), member -> new StartMember(member.node(), context.etcd())),
-                        Stage.of(context.awaitHealthy())),
+                        Stage.of(context.awaitHealthy()),
+Stage.of(new RecordCluster(context, context.current(), recovery.leftOut(context)))),
                 new ClusterUp(recovery.options()).plan(context));
     }
 

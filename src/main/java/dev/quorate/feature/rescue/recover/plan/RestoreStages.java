@@ -1,5 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.change.identity.LeftOutMember;
+import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
@@ -28,9 +30,12 @@ final class RestoreStages {
     private final ClusterStages stages;
     private final List<Node> nodes;
     private final List<StagedData> staged;
+private final List<LeftOutMember> leftOut;
 
     /** @param given the cluster as it is on record */
-    RestoreStages(OperationContext given, PlanOptions options, RecoveryRecord record) {
+    RestoreStages(OperationContext given, Recovery recovery) {
+this.record = recovery.record();
+this.leftOut = recovery.leftOut(given);
         this.cluster = new OperationContext(
                 given.cluster(),
                 founders(given),
@@ -39,8 +44,7 @@ final class RestoreStages {
                 given.tools(),
                 given.saved(),
                 record.mark());
-        this.record = record;
-        this.stages = new ClusterStages(cluster, options);
+        this.stages = new ClusterStages(cluster, recovery.options());
         this.nodes = OperationContext.nodes(cluster.reached());
         this.staged =
                 nodes.stream().map(node -> new StagedData(node, record.mark())).toList();
@@ -83,7 +87,7 @@ final class RestoreStages {
         return Stage.sequence(
                 List.of(Stage.of(record.keep("record recovery", cluster)), findClients(), stages.importAuthority()),
                 preparation.here(),
-                preparation.onHostsForRepair());
+                preparation.onHostsForRepair(), List.of(stages.preventEmptyStart()));
     }
 
     private Stage findClients() {
@@ -106,6 +110,7 @@ final class RestoreStages {
                 Stage.parallel(staged, data -> afterwards(StartMember.withNewData(data.node()), List.of(data))),
                 Stage.of(afterwards(cluster.awaitHealthy(), staged)),
                 stages.rememberMembers(),
+Stage.of(afterwards(new RecordCluster(cluster, cluster.reached(), leftOut), staged)),
                 Stage.of(new VerifyNewCluster(cluster.etcd(), nodes)));
     }
 

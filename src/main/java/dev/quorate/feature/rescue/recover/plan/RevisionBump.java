@@ -1,5 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.change.identity.ClusterRecord;
+import dev.quorate.change.identity.RecordCopies;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -21,22 +23,20 @@ import java.util.Optional;
 record RevisionBump(long amount, long highest, EtcdVersion version) {
 
     /** The highest revision in the databases of the members and on record. What cannot be read does not stop a recovery. */
-    static long highestIn(OperationContext context) {
+    static long highestIn(OperationContext context) throws InterruptedException {
         long highest =
                 RevisionRecord.of(context.home()).map(RevisionRecord::revision).orElse(0L);
         for (Node node : OperationContext.nodes(context.reached())) {
-            highest = Math.max(highest, revisionOf(node));
-        }
+            highest = Math.max(highest, revisionOf(node)); }
+highest = Math.max(highest, RecordCopies.read(context.home().identity(), OperationContext.nodes(context.reached())).newest().map(ClusterRecord::revision).orElse(0L));
         return highest;
     }
 
-    private static long revisionOf(Node node) {
+    private static long revisionOf(Node node) throws InterruptedException {
         try {
             return DataDirectories.on(node.host()).revision(node.dataDirectory());
         } catch (OperatorException _) {
             return 0;
-        } catch (InterruptedException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
         }
     }
 

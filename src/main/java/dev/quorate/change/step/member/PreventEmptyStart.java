@@ -1,0 +1,68 @@
+package dev.quorate.change.step.member;
+
+import java.util.ArrayList;
+import dev.quorate.kernel.plan.InformedStep;
+import java.util.List;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import java.nio.file.Path;
+import dev.quorate.model.spec.ServiceSpec;
+import dev.quorate.change.node.StartGuard;
+import dev.quorate.kernel.plan.StepState;
+import java.util.stream.Stream;
+
+/** Gives a member that has joined its {@link StartGuard}. */
+public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
+    public static final String TITLE = "prevent start without data";
+
+    private final NodeLayout layout;
+    private final Node node;
+    private final boolean adopted;
+
+    /** @param adopted whether its files are somebody else's, whose tools would restart it if they changed; it gets only the drop-in */
+    public PreventEmptyStart(NodeLayout layout, boolean adopted) {
+        this.layout = layout;
+        this.node = layout.node();
+        this.adopted = adopted;
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return node.name();
+    }
+
+    /** Only the files of units and of processes of this machine can be changed without a restart. */
+    @Override
+    protected StartGuard.Presence find() throws InterruptedException {
+        boolean editable = !adopted && (node.hasUnit() || layout.spec().service().manager() == ServiceSpec.PROCESSES.manager());
+        List<Path> files = Stream.of(node.configuration().file(), layout.spec().service().file()).distinct().toList();
+        return new StartGuard(node).find(editable ? files : List.of());
+    }
+
+    @Override
+    protected StepState judge(StartGuard.Presence found) throws InterruptedException {
+        if (!found.hasLog() && !node.joined()) {
+            return StepState.unknownUntil(StartMember.TITLE);
+        }
+        if (!found.hasLog() && node.hasUnit() && node.status().alive()) {
+            // The drop-in would refuse the next start of a member that keeps its log elsewhere.
+            return StepState.done("left out: it runs, and has no log in " + node.logDirectory());
+        }
+        List<String> changes = new ArrayList<>();
+        found.founding().forEach(file -> changes.add("set initial-cluster-state to existing in " + file));
+        if (found.lacksDropIn()) {
+            changes.add("write " + new StartGuard(node).dropIn());
+        }
+        return changes.isEmpty() ? StepState.done() : StepState.needed("it can start without its data", changes);
+    }
+
+    @Override
+    protected void change(StartGuard.Presence found) throws InterruptedException {
+        new StartGuard(node).set(found);
+    }
+}

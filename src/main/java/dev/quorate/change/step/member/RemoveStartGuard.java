@@ -1,0 +1,31 @@
+package dev.quorate.change.step.member;
+
+import java.util.List;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.StartGuard;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+
+/** Removes the drop-in of a {@link StartGuard} from a host that no longer has a member. */
+public record RemoveStartGuard(Node node) implements Step {
+    @Override
+    public String title() {
+        return "remove drop-in";
+    }
+
+    @Override
+    public String target() {
+        return node.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        StartGuard guard = new StartGuard(node);
+        return guard.exists() ? StepState.needed("it is there", List.of("delete " + guard.dropIn())) : StepState.done();
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        new StartGuard(node).remove();
+    }
+}

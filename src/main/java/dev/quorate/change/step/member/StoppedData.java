@@ -1,0 +1,84 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.format.datadir.DataDirectory;
+import java.time.Duration;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.change.node.Node;
+import dev.quorate.base.failure.OperatorException;
+import java.util.Optional;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.StepState;
+
+/**
+ * Compares the data of a stopped member with its running cluster. If it has a higher revision, the others have lost their data and
+ * started empty, and their leader could overwrite the only copy.
+ */
+record StoppedData(Node node, RunningCluster cluster) {
+    private static final Duration TO_ACCEPT = Duration.ofSeconds(2);
+
+    /** Empty if the member may start. */
+    Optional<StepState.Blocked> refusal() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            if (!mayHaveQuorum(client)) {
+                return Optional.empty();
+            }
+            return switch (ClusterProbe.look(client, RunningCluster.LONGEST_LOOK)) {
+                case ClusterState state -> isLedWithoutIt(state) && isAhead(client)
+                        ? Optional.of(ahead()) : Optional.empty();
+                case ProbeResult.Nothing nothing -> isMajority(EndpointQuery.slowButListening(client, nothing.replies()).size(), client)
+                        ? Optional.of(undecided()) : Optional.empty();
+            };
+        }
+    }
+
+    /** Members that wait for the vote of this one accept connections and do not answer, so they are not asked. */
+    private static boolean mayHaveQuorum(EtcdClient client) throws InterruptedException {
+        long listening = EndpointQuery.ask(client.endpoints(), TO_ACCEPT, client::listens).stream()
+                .filter(reply -> reply.value().orElse(false))
+                .count();
+        return isMajority(listening, client);
+    }
+
+    private static boolean isMajority(long members, EtcdClient client) {
+        return members >= Quorum.majorityOf(client.endpoints().size());
+    }
+
+    private boolean isLedWithoutIt(ClusterState state) {
+        return state.quorum()
+                && state.leader().filter(MemberState::healthy).isPresent()
+                && state.members().stream().anyMatch(member -> node.isCalled(member.name()) && member.status().isEmpty());
+    }
+
+    /** False if either side cannot be read: that must not keep a member down. */
+    private boolean isAhead(EtcdClient client) throws InterruptedException {
+        try {
+            Optional<DataDirectory> data = node.readData();
+            ResponseHeader now = client.keys().range(RangeRequest.HEALTH).header();
+            return data.filter(found -> found.clusterId() == now.clusterId() && found.revision() > now.revision())
+                    .isPresent();
+        } catch (OperatorException _) {
+            return false;
+        }
+    }
+
+    private StepState.Blocked ahead() {
+        return new StepState.Blocked(
+                node.name() + " has writes that the cluster lacks, and could lose them if it is started",
+                "keep them with 'recover force-new-cluster %1$s --from %2$s', or give them up with 'recover member %2$s %1$s'"
+                        .formatted(cluster.name(), node.name()));
+    }
+
+    private StepState.Blocked undecided() {
+        return new StepState.Blocked(
+                "a majority of the members runs but does not answer, so their data cannot be compared with that of " + node.name(),
+                "run it again when they answer, or stop them first");
+    }
+}

@@ -1,0 +1,44 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.stages.ClusterStages;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.change.home.KnownCluster;
+import java.util.List;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.Stage;
+
+/** Does for an existing cluster what {@code cluster up} does last for a new one, and nothing else. */
+record GuardCluster() implements ClusterOperation {
+    @Override
+    public String name() {
+        return "cluster guard";
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        if (cluster.cluster().isNew()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    cluster.spec().name() + " was neither built nor adopted here",
+                    "build it with 'cluster up', or adopt it with 'cluster adopt'");
+        }
+        ClusterStages stages = new ClusterStages(cluster, PlanOptions.NONE);
+        return List.of(stages.preventEmptyStart(), stages.recordCluster());
+    }
+
+    @Override
+    public boolean needs(NodeSpec member, KnownCluster cluster) {
+        return false;
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption("members will refuse to start without their data; none is restarted");
+    }
+}

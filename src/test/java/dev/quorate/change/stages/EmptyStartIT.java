@@ -1,0 +1,102 @@
+package dev.quorate.change.stages;
+
+import org.junit.jupiter.api.AfterEach;
+import dev.quorate.model.spec.ConfigurationSpec;
+import dev.quorate.change.view.DriftView;
+import java.time.Duration;
+import org.junit.jupiter.params.provider.EnumSource;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import dev.quorate.testing.LocalCluster;
+import dev.quorate.change.node.Node;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.adapter.remote.ServiceStatus;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+/** Members of a cluster that has formed lose their data, and are started as a supervisor would start them. */
+@Timeout(300)
+class EmptyStartIT {
+    @TempDir
+    private Path home;
+
+    private LocalCluster cluster;
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(ConfigurationSpec.Form.class)
+    void aClusterOfAnEarlierReleaseGetsTheGuardWithoutARestart(ConfigurationSpec.Form form) throws Exception {
+        cluster = LocalCluster.of(home, 1).changed(spec -> spec.withConfiguration(inForm(spec.configuration(), form)));
+        cluster.up();
+        assertThat(cluster.up().changes()).isZero();
+        cluster.allowEmptyStart("etcd1");
+        ServiceStatus before = node("etcd1").status();
+
+        PlanReport found = cluster.operations().preview(cluster.known(), new ClusterUp(PlanOptions.NONE));
+        DriftView drift = DriftView.of(found, cluster.known().spec(), false);
+        assertThat(drift.agrees()).isTrue();
+        assertThat(found.settled()).isFalse();
+        assertThat(cluster.up().changes()).isOne();
+
+        assertThat(cluster.up().changes()).isZero();
+        assertThat(node("etcd1").status()).isEqualTo(before);
+        assertDoesNotStartEmpty("etcd1");
+    }
+
+    @Test
+    void aHomeWithoutRecordsNeitherRestartsTheMembersNorStartsThemEmpty() throws Exception {
+        cluster = LocalCluster.of(home, 3);
+        cluster.up();
+        ServiceStatus before = node("etcd1").status();
+        forget();
+
+        cluster.up();
+        assertThat(node("etcd1").status()).isEqualTo(before);
+
+        assertDoesNotStartEmpty("etcd1", "etcd2", "etcd3");
+        forget();
+        assertThatThrownBy(cluster::up).hasMessageContaining("has no data now, so it would start an empty cluster");
+    }
+
+    private static ConfigurationSpec inForm(ConfigurationSpec usual, ConfigurationSpec.Form form) {
+return new ConfigurationSpec(form, usual.file(), usual.dataDirectory(), usual.ports(), usual.listening(), usual.advertising(), usual.tls(), usual.options());
+}
+
+private void forget() throws IOException {
+        Files.delete(cluster.known().home().joined());
+        Files.delete(cluster.known().home().identity());
+    }
+
+    private void assertDoesNotStartEmpty(String... members) throws InterruptedException {
+        List<Node> nodes = Stream.of(members).map(this::node).toList();
+        for (Node node : nodes) {
+            node.host().services().kill(node.service());
+            node.host().files().delete(node.data());
+        }
+        for (Node node : nodes) {
+            node.host().services().start(node.service());
+        }
+
+        await().atMost(Duration.ofSeconds(60)).until(() -> !Node.states(nodes).contains(ServiceStatus.State.RUNNING));
+        for (Node node : nodes) {
+            assertThat(node.host().files().list(node.logDirectory())).isEmpty();
+        }
+    }
+
+    private Node node(String member) {
+        return cluster.layout(member).node();
+    }
+}
