@@ -1,5 +1,6 @@
 package dev.quorate.feature;
 
+import dev.quorate.change.journal.RecordedRetirements;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
@@ -84,7 +85,7 @@ public final class SharedServices implements AutoCloseable {
         this.environment = Map.copyOf(environment);
         this.clock = clock;
         this.clients = clients;
-        this.connections = new Lazy<>(() -> new Connections(sessions(), clients, passwords));
+        this.connections = new Lazy<>(() -> new Connections(sessions(), settings -> clients.connect(settings, new RecordedRetirements(home())), passwords));
         this.sshHosts = new Lazy<>(() -> new SshHosts(questions, environment, SshLimits.USUAL));
     }
 

@@ -38,7 +38,7 @@ public record ClusterRecord(
         if (header.clusterId() == 0 || (header.clusterId() == clusterId && members.containsKey(header.memberId()))) {
             return false;
         }
-        return retired.contains(header.clusterId()) || leftOut.stream().anyMatch(member -> member.matches(authority, header));
+        return retired.contains(header.clusterId()) || leftOut.stream().anyMatch(member -> member.matches(authority, header, clusterId));
     }
 
     /** Whether {@code node} is left out, and has not joined again on any host. */

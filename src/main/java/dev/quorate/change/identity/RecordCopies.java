@@ -39,21 +39,25 @@ public record RecordCopies(Optional<ClusterRecord> here, Map<String, ClusterReco
 
     /** The copy on the host of {@code node}. */
     public static Optional<ClusterRecord> on(Node node) throws InterruptedException {
-        return node.host().files().present(file(node)).flatMap(found -> parse(found.content()));
+        return node.host().files().present(file(node)).flatMap(found -> RecordText.parse(new String(found.content(), StandardCharsets.UTF_8)));
     }
 
     /** The copy in {@code file}, on this machine. */
-    public static Optional<ClusterRecord> in(Path file) {
-        try {
-            return Files.exists(file) ? parse(Files.readAllBytes(file)) : Optional.empty();
+    public static Optional<ClusterRecord> in(Path file) { return RecordText.parse(text(file)); }
+
+/** Like {@link #in}, but empty unless the cluster was recovered. Every line that connects asks this, so others are not parsed. */
+public static Optional<ClusterRecord> ofRecovered(Path file) {
+String text = text(file);
+return text.contains("\nleft-out ") || text.contains("\nretired ") ? RecordText.parse(text) : Optional.empty();
+}
+
+private static String text(Path file) { try { return Files.isReadable(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
         } catch (IOException e) {
             throw new OperatorException(Failure.of(ExitCode.IO, "cannot read " + file), e);
         }
     }
 
-    private static Optional<ClusterRecord> parse(byte[] content) {
-        return RecordText.parse(new String(content, StandardCharsets.UTF_8));
-    }
+    
 
     /** The directory on a member's host that has nothing but the record. */
     public static Path directory(Node node) {

@@ -1,5 +1,6 @@
 package dev.quorate.change.journal;
 
+import java.nio.file.attribute.FileTime;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -31,7 +32,14 @@ public record RevisionRecord(Path file, Instant time, long revision) {
         }
     }
 
-    /** Empty if there is none, or if it is damaged. */
+    /** Records that the cluster got its data at {@code time}. */
+static void write(ClusterHome home, long revision, Instant time) {
+write(home, revision);
+try { Files.setLastModifiedTime(home.revision(), FileTime.from(time)); } catch (IOException e) {
+throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + home.revision()), e); }
+}
+
+/** Empty if there is none, or if it is damaged. */
     public static Optional<RevisionRecord> of(ClusterHome home) {
         Path file = home.revision();
         try {

@@ -53,7 +53,8 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
                 List.of(
                         stages.checkHosts(),
                         CheckPreconditions.of(cluster.spec().name(), List.of(preparation.prepareLogs())),
-                        stages.parkLeftovers(),
+                        FenceMember.reached(cluster),
+stages.parkLeftovers(),
                         stages.parkFormerData(),
                         stages.importAuthority(),
                         cluster.checkAuthority().onlyIf(cluster.spec().service().onHosts() || !options.outage())),

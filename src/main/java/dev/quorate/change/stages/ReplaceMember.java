@@ -98,7 +98,7 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
         List<Stage> install =
                 Stage.sequence(preparation.onHostsForRepair(), List.of(stages.installTools()), update(staying));
         return Stage.sequence(
-                List.of(stages.importAuthority(), staying.checkAuthority()),
+                List.of(FenceMember.reached(cluster), stages.importAuthority(), staying.checkAuthority()),
                 leaves ? check(cluster, joining, install) : List.of(),
                 preparation.here(),
                 List.of(stages.installEtcd()

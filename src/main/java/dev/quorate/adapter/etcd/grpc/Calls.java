@@ -30,26 +30,25 @@ final class Calls {
     private final List<Endpoint> endpoints;
     private final Channels channels;
     private final TokenAuthentication authentication;
-    private final EtcdSettings.Timeouts timeouts;
-    private final boolean readOnly;
+    private final EtcdSettings settings;
+private final EndpointChoice choice;
     private final Sleeper pause = Sleeper.real();
 
     Calls(
             List<Endpoint> endpoints,
             Channels channels,
             TokenAuthentication authentication,
-            EtcdSettings.Timeouts timeouts,
-            boolean readOnly) {
+            EtcdSettings settings, EndpointChoice choice) {
         this.endpoints = endpoints;
         this.channels = channels;
         this.authentication = authentication;
-        this.timeouts = timeouts;
-        this.readOnly = readOnly;
+        this.settings = settings;
+this.choice = choice;
     }
 
     /** The same calls through {@code endpoint} only. */
     Calls at(Endpoint endpoint) {
-        return new Calls(List.of(endpoint), channels, authentication, timeouts, readOnly);
+        return new Calls(List.of(endpoint), channels, authentication, settings, choice);
     }
 
     /**
@@ -74,7 +73,7 @@ final class Calls {
     /** @throws OperatorException if this client is read-only, or the line is only being explained */
     <Q> void refuseInDryRun(Rpc<Q, ?> rpc, Q request) {
         TracedRequests.withhold(rpc, request);
-        if (readOnly) {
+        if (settings.readOnly()) {
             String what = "dry run: stopped before the first change: "
                     + TracedRequests.described(rpc, request).text();
             throw new OperatorException(new Failure(what, null, ExitCode.INVALID_INPUT, Refusal.DRY_RUN));
@@ -83,13 +82,13 @@ final class Calls {
 
     /** Sends {@code request} once, to any endpoint that is ready, without retrying. */
     <Q, A> A once(Rpc<Q, A> rpc, Q request, Deadline deadline) throws CallFailedException, InterruptedException {
-        return attempt(rpc, request, channels.connect(endpoints, Set.of()), deadline);
+        return attempt(rpc, request, choice.connect(this, rpc, Set.of()), deadline);
     }
 
     /** A ready channel and the headers for a stream on it. */
     StreamStart startStream(Rpc<?, ?> rpc, Collection<Endpoint> avoided)
             throws CallFailedException, InterruptedException {
-        ReadyChannel channel = channels.connect(endpoints, avoided);
+        ReadyChannel channel = choice.connect(this, rpc, avoided);
         Metadata headers = headers(rpc);
         boolean newToken = authentication.authenticate(headers, channel, deadline());
         return new StreamStart(channel, headers, newToken);
@@ -113,28 +112,30 @@ final class Calls {
         return authentication;
     }
 
-    Channels channels() {
+    List<Endpoint> endpoints() { return endpoints; }
+
+Channels channels() {
         return channels;
     }
 
     CallFailures failures() {
-        return new CallFailures(this, channels, timeouts);
+        return new CallFailures(this, channels, settings.timeouts());
     }
 
     Retries retries(Rpc.Effect effect) {
-        return new Retries(effect, authentication, endpoints.size(), timeouts.dial());
+        return new Retries(effect, authentication, endpoints.size(), settings.timeouts().dial());
     }
 
     Duration commandTimeout() {
-        return timeouts.command();
+        return settings.timeouts().command();
     }
 
     Duration dialTimeout() {
-        return timeouts.dial();
+        return settings.timeouts().dial();
     }
 
     Deadline deadline() {
-        return Deadline.after(timeouts.command().toMillis(), TimeUnit.MILLISECONDS);
+        return Deadline.after(settings.timeouts().command().toMillis(), TimeUnit.MILLISECONDS);
     }
 
     static OperatorException interrupted(InterruptedException cause) {
@@ -144,12 +145,13 @@ final class Calls {
     private <Q, A> A untilAnswered(Rpc<Q, A> rpc, Q request) throws CallFailedException, InterruptedException {
         Retries retries = retries(rpc.effect());
         Set<Endpoint> avoided = new HashSet<>();
-        ReadyChannel channel = channels.connect(endpoints, avoided);
+        ReadyChannel channel = choice.connect(this, rpc, avoided);
         Deadline deadline = deadline();
         while (true) {
             try {
                 A answer = attempt(rpc, request, channel, deadline);
                 channels.good(channel.endpoint());
+if (endpoints.size() > 1) { choice.answered(channel.endpoint(), answer); }
                 return answer;
             } catch (CallFailedException e) {
                 if (e.unanswered()) {
@@ -164,7 +166,7 @@ final class Calls {
                         pause.sleep(ELECTION_PAUSE);
                     }
                 }
-                channel = channels.connect(endpoints, avoided);
+                channel = choice.connect(this, rpc, avoided);
             }
         }
     }
@@ -177,7 +179,8 @@ final class Calls {
         }
     }
 
-    private <Q, A> A attempt(Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline)
+    /** Sends {@code request} once, on {@code channel}. */
+<Q, A> A attempt(Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline)
             throws CallFailedException, InterruptedException {
         Metadata headers = headers(rpc);
         authentication.authenticate(headers, channel, deadline);

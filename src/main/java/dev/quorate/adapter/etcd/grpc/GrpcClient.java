@@ -22,15 +22,14 @@ final class GrpcClient implements EtcdClient {
     private final Calls calls;
     private final boolean root;
 
-    GrpcClient(EtcdSettings settings) {
+    GrpcClient(EtcdSettings settings, EndpointChoice choice) {
         endpoints = settings.endpoints();
         channels = new Channels(settings);
         calls = new Calls(
                 endpoints,
                 channels,
                 new TokenAuthentication(settings.credentials()),
-                settings.timeouts(),
-                settings.readOnly());
+                settings, choice);
         root = true;
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import dev.quorate.adapter.etcd.RetiredMembers;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
@@ -14,6 +15,7 @@ public final class GrpcClients implements EtcdClientFactory {
 
     @Override
     public EtcdClient connect(EtcdSettings settings) {
-        return new GrpcClient(settings);
-    }
+        return new GrpcClient(settings, EndpointChoice.ANY); }
+
+@Override public EtcdClient connect(EtcdSettings settings, RetiredMembers retired) { return new GrpcClient(settings, new SameCluster(retired)); }
 }

@@ -70,8 +70,7 @@ final class HealthChecksIT {
                     settings.endpoints(),
                     channels,
                     new TokenAuthentication(Optional.empty()),
-                    settings.timeouts(),
-                    false);
+                    settings, EndpointChoice.ANY);
             long member = calls.call(CallFailures.STATUS, StatusRequest.getDefaultInstance())
                     .getHeader()
                     .getMemberId();

@@ -51,6 +51,7 @@ final class Recovery {
     private Optional<RecoveryRecord> record = Optional.empty();
 private Optional<RevisionBump> revision = Optional.empty();
     private List<String> warnings = List.of();
+private Optional<String> splitWarning = Optional.empty();
     /** Of the interrupted recovery that this one continues. */
     private Optional<RecoveryPhase> continued = Optional.empty();
 
@@ -105,6 +106,7 @@ void survey(OperationContext context, String subject, Optional<Path> snapshot, O
         continued = found.equals(fresh) ? Optional.empty() : Optional.of(RecoveryPhase.of(found, OperationContext.nodes(context.reached()))).filter(phase -> phase != RecoveryPhase.OBSOLETE);
 RecoveryRecord used = continues() ? found : fresh;
 record = Optional.of(used);
+surveyLeftOut(context);
         revision = Optional.of(
                 new RevisionBump(bump, used.highest(), context.spec().etcd().version()));
         warnings = Stream.of(
@@ -114,13 +116,18 @@ record = Optional.of(used);
                 .toList();
         }
 
+/** Finds out whether the hosts that take no part are enough for a quorum of their own. */
+void surveyLeftOut(OperationContext context) {
+List<String> names = leftOut(context).stream().map(LeftOutMember::name).toList();
+splitWarning = Optional.of("if the hosts of %s come back, they form the old cluster again and take writes, unless they were fenced: keep them off, or run 'recover fence %s' when they answer"
+   .formatted(String.join(", ", names), context.spec().name())).filter(_ -> names.size() >= Quorum.majorityOf(context.all().size()));
+}
+
 /** The record of the interrupted recovery that the last {@link #survey} has found, or a new one. */
 RecoveryRecord record() { return record.orElseThrow(); }
 
     /** What else the recovery of the last {@link #survey} costs. */
-    List<String> warnings() {
-        return warnings;
-    }
+    List<String> warnings() { return Stream.concat(warnings.stream(), splitWarning.stream()).toList(); }
 
     /** The record of a recovery on the original data of {@code survivor}. It only tells {@code recover} which line continues it. */
     RecoveryRecord recordInPlace(OperationContext context, String survivor) {
@@ -257,12 +264,8 @@ return AppliedFile.of(context.cluster()).flatMap(applied -> applied.member(layou
                 .map(name -> "%1$s is left out: 'member replace %1$s %2$s' adds it again, with --host on another host"
                         .formatted(name, cluster.spec().name()))
                 .forEach(line::note);
-        if (without.size() >= Quorum.majorityOf(cluster.spec().members().size())) {
-            line.note(
-                    "warning: if the hosts of %s come back, they form the old cluster again and take writes: keep them off, or disable etcd on them"
-                            .formatted(String.join(", ", new TreeSet<>(without))));
-        }
-    }
+splitWarning.ifPresent(warning -> line.note("warning: " + warning));
+}
 
     private String outcome(KnownCluster cluster, VerifiedSnapshot data) {
         return "%s, with the data up to revision %d of the old cluster; later writes are lost"

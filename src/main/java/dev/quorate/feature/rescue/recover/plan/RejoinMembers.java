@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.change.stages.FenceMember;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.home.ClusterHome;
@@ -29,7 +30,7 @@ import java.util.Optional;
  */
 record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) implements ClusterOperation {
 
-    private static Path journal(ClusterHome home, NodeSpec survivor) {
+    static Path journal(ClusterHome home, NodeSpec survivor) {
         return RecoveryRecord.file(home).resolveSibling("rejoining-" + survivor.name());
     }
 
@@ -70,14 +71,16 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
         return recovery.members(spec);
     }
 
-    @Override
-    public List<Stage> plan(OperationContext context) {
+    @Override public void survey(OperationContext context) { recovery.surveyLeftOut(context); }
+
+@Override public List<Stage> plan(OperationContext context) {
         return Stage.sequence(
                 List.of(
                         Stage.parallel(context.current(), member -> new StartMember(member.node(), context.etcd())),
                         Stage.of(context.awaitHealthy()),
 Stage.of(new RecordCluster(context, context.current(), recovery.leftOut(context)))),
-                new ClusterUp(recovery.options()).plan(context));
+                new ClusterUp(recovery.options()).plan(context),
+List.of(FenceMember.all(context, recovery.leftOut(context))));
     }
 
     @Override

@@ -6,10 +6,9 @@ import dev.quorate.kernel.plan.StepState;
 /**
  * Deletes what a completed recovery left on a host, except the old data.
  *
- * @param verified whether the new cluster is known to be complete, so that anything left can only be from an interrupted
- *     deletion
+ * @param ended whether the recovery is known to be complete or is given up, so that nothing that is left is needed
  */
-record RemoveRecoveryFiles(StagedData data, boolean verified) implements Step {
+record RemoveRecoveryFiles(StagedData data, boolean ended) implements Step {
 
     @Override
     public String title() {
@@ -26,8 +25,8 @@ record RemoveRecoveryFiles(StagedData data, boolean verified) implements Step {
         if (!data.hasRemains()) {
             return StepState.done();
         }
-        return verified || data.progress() == StagedData.Progress.REPLACED
-                ? StepState.needed("the new cluster is verified")
+        return ended || data.progress() == StagedData.Progress.REPLACED
+                ? StepState.needed("the recovery no longer needs them")
                 : StepState.unknownUntil(ReplaceData.TITLE);
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.change.stages.FenceMember;
 import dev.quorate.change.identity.LeftOutMember;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.node.Node;
@@ -118,6 +119,7 @@ Stage.of(afterwards(new RecordCluster(cluster, cluster.reached(), leftOut), stag
         return List.of(
                 Stage.of(record.afterVerification().keep("record new cluster", cluster)),
                 stages.installTools(),
+FenceMember.all(cluster, leftOut).map(step -> record.verified() ? step : afterwards(step, staged)),
                 Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, record.verified())));
     }
 

@@ -1,0 +1,16 @@
+package dev.quorate.adapter.etcd.grpc;
+
+import java.util.Collection;
+import dev.quorate.adapter.etcd.Endpoint;
+
+/** Chooses the endpoint for a call. */
+interface EndpointChoice {
+    /** Any endpoint that is ready. */
+    EndpointChoice ANY = (calls, _, avoided) -> calls.channels().connect(calls.endpoints(), avoided);
+
+    /** A ready channel to one of the endpoints of {@code calls}. Those in {@code avoided} are tried last. */
+    ReadyChannel connect(Calls calls, Rpc<?, ?> rpc, Collection<Endpoint> avoided) throws InterruptedException;
+
+    /** Receives the answer to a call that could have gone to several endpoints. */
+    default void answered(Endpoint endpoint, Object answer) {}
+}

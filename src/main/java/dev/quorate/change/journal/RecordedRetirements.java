@@ -1,0 +1,66 @@
+package dev.quorate.change.journal;
+
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.identity.ClusterRecord;
+import java.time.Duration;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import dev.quorate.session.QuorateHome;
+import dev.quorate.change.identity.RecordCopies;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.etcd.RetiredMembers;
+
+/**
+ * The retired members of all clusters in a home: a line may reach them by {@code --endpoints}, without any context. The records are
+ * read at most once a second.
+ */
+public final class RecordedRetirements implements RetiredMembers {
+    private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final QuorateHome home;
+    private Map<String, ClusterRecord> records = Map.of();
+    private long readAt = System.nanoTime() - 2 * VALID_NANOS;
+
+    public RecordedRetirements(QuorateHome home) {
+        this.home = home;
+    }
+
+    @Override
+    public boolean mayAnswer() {
+        for (ClusterRecord record : records().values()) {
+            if (!record.leftOut().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public Optional<Failure> refusal(Endpoint endpoint, ResponseHeader header) {
+        return records().entrySet().stream()
+                .filter(cluster -> cluster.getValue().retires(endpoint.authority(), header))
+                .findFirst()
+                .map(cluster -> new Failure(
+                        "%s belongs to the old cluster, which the recovery of %s at %s has replaced"
+                                .formatted(endpoint.authority(), cluster.getKey(), cluster.getValue().since()),
+                        "run 'recover %s'".formatted(cluster.getKey()),
+                        ExitCode.ERROR));
+    }
+
+    private synchronized Map<String, ClusterRecord> records() {
+        if (System.nanoTime() - readAt > VALID_NANOS) {
+            Map<String, ClusterRecord> found = new LinkedHashMap<>();
+            for (String name : Objects.requireNonNullElse(home.clusters().toFile().list(), new String[0])) {
+                RecordCopies.ofRecovered(new ClusterHome(home.cluster(name)).identity()).ifPresent(record -> found.put(name, record));
+            }
+            records = found;
+            readAt = System.nanoTime();
+        }
+        return records;
+    }
+}

@@ -1,0 +1,143 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.change.identity.ClusterRecord;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.change.identity.LeftOutMember;
+import java.util.List;
+import dev.quorate.model.spec.MemberSettings;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.base.failure.OperatorException;
+import java.util.Optional;
+import dev.quorate.change.identity.RecordCopies;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.change.step.member.StopMember;
+import java.util.function.Supplier;
+
+/**
+ * Stops a member that a recovery has left out, and keeps it from starting at boot: with others it would form the old cluster again.
+ * Its data stays where it is. A host that cannot be inspected is a warning, as it is usually gone for good.
+ */
+public final class FenceMember implements Step {
+    public static final String TITLE = "fence old member";
+
+    private static final ShellScript DISABLE = ShellScript.file("disable-service", "disable the unit");
+
+    private final LeftOutMember member;
+    private final Node node;
+    private final Supplier<Optional<ClusterRecord>> record;
+    private volatile boolean reached;
+
+    /** @param record of the recovered cluster, once there is one */
+    public FenceMember(OperationContext cluster, LeftOutMember member, Supplier<Optional<ClusterRecord>> record) {
+        NodeSpec host = cluster.spec().member(member.name())
+                .filter(known -> known.address().equals(member.address()))
+                .orElseGet(() -> NodeSpec.of(member.name(), member.address()));
+        this.member = member;
+        this.node = cluster.layout(host, MemberSettings.State.NEW).node();
+        this.record = record;
+    }
+
+    /** Fences {@code members} by the record of this machine. */
+    public static Stage all(OperationContext cluster, List<LeftOutMember> members) {
+        return Stage.parallel(members, member -> new FenceMember(cluster, member, () -> RecordCopies.in(cluster.home().identity())));
+    }
+
+    /** Fences the members on record whose hosts an operation has reached anyway. */
+    static Stage reached(OperationContext cluster) {
+        return all(cluster, RecordCopies.in(cluster.home().identity()).stream()
+                .flatMap(record -> record.leftOut().stream())
+                .filter(member -> cluster.joining().stream().map(NodeLayout::member)
+                        .anyMatch(host -> host.name().equals(member.name()) && host.address().equals(member.address())))
+                .toList());
+    }
+
+    @Override
+    public String title() {
+        return TITLE;
+    }
+
+    @Override
+    public String target() {
+        return member.name();
+    }
+
+    public LeftOutMember member() {
+        return member;
+    }
+
+    public Node node() {
+        return node;
+    }
+
+    /** Whether its host has answered the last inspection. */
+    public boolean wasReached() {
+        return reached;
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        try {
+            reached = false;
+            boolean fenced = node.status().inactive() && !startsAtBoot() && RecordCopies.on(node).filter(this::names).isPresent();
+            StepState state = fenced ? StepState.done("fenced") : unfenced();
+            reached = true;
+            return state;
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return StepState.done("left out", List.of("it is not fenced, and may form the old cluster again: " + e.failure().what()));
+        }
+    }
+
+    private boolean names(ClusterRecord found) {
+        return found.leftOut().stream().anyMatch(member::isSameAs);
+    }
+
+    private StepState unfenced() throws InterruptedException {
+        if (oldData().isEmpty()) {
+            return StepState.done("it has no data of the old cluster");
+        }
+        return StepState.needed(
+                "it has data of the old cluster, which stays in " + node.dataDirectory(),
+                node.hasUnit() ? List.of("disable " + node.service(), "stop it") : List.of("stop it"));
+    }
+
+    /** Its data, unless that is of the recovered cluster or of one that has nothing to do with it. */
+    public Optional<DataDirectory> oldData() throws InterruptedException {
+        return node.readData()
+                .filter(data -> member.clusterId() != 0 || isCalledSo(data))
+                .filter(data -> record.get()
+                        .filter(known -> known.retires(member.endpoint(), new ResponseHeader(data.clusterId(), data.memberId(), 0, 0)))
+                        .isPresent());
+    }
+
+    private boolean isCalledSo(DataDirectory data) {
+        return data.database().stream()
+                .flatMap(database -> database.cluster().members().stream())
+                .anyMatch(listed -> listed.id() == data.memberId() && listed.name().equals(member.name()));
+    }
+
+    private boolean startsAtBoot() throws InterruptedException {
+        return node.hasUnit()
+                && node.host().run(ShellCommand.reads("systemctl", "is-enabled", "--", node.service())).text().startsWith("enabled");
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        if (startsAtBoot()) {
+            node.host().run(DISABLE.changes(node.service())).orThrow();
+        }
+        StopMember.regardlessOfQuorum(node).apply();
+        RecordCopies.write(record.get().orElseThrow(), List.of(node));
+    }
+}

@@ -1,0 +1,38 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.nio.file.Path;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.change.step.member.StopMember;
+
+/** Undoes {@link ReplaceData}, however far that had got. */
+record PutBackData(StagedData data) implements Step {
+    @Override
+    public String title() {
+        return "put old data back";
+    }
+
+    @Override
+    public String target() {
+        return data.node().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        List<Path> parked = data.parked();
+        if (parked.isEmpty() && data.progress() != StagedData.Progress.REPLACED) {
+            return StepState.done("has its old data");
+        }
+        List<String> changes = new ArrayList<>(List.of("stop it, and move its new data aside"));
+        parked.forEach(path -> changes.add("move the content of " + path + " back"));
+        return StepState.needed("its data was replaced", changes);
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        StopMember.regardlessOfQuorum(data.node()).apply();
+        data.putBack();
+    }
+}

@@ -1,0 +1,89 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.change.stages.FenceMember;
+import java.nio.file.Files;
+import java.util.HashSet;
+import dev.quorate.kernel.plan.InformedStep;
+import java.util.List;
+import java.nio.file.Path;
+import dev.quorate.kernel.output.Quoting;
+import java.util.Set;
+import dev.quorate.kernel.plan.StepState;
+
+/**
+ * Makes a snapshot of an old cluster from the fenced member that has most. They are stopped first, so that it has every write that
+ * was acknowledged. It is not kept with the backups, because it must never be taken for the newest of them.
+ */
+final class SaveStrayData extends InformedStep<List<Survivor>> {
+    private final String cluster;
+    private final List<FenceMember> fences;
+    private final Path directory;
+    private List<Path> saved = List.of();
+
+    SaveStrayData(String cluster, List<FenceMember> fences, Path directory) {
+        this.cluster = cluster;
+        this.fences = List.copyOf(fences);
+        this.directory = directory;
+    }
+
+    @Override
+    public String title() {
+        return "save data of old cluster";
+    }
+
+    @Override
+    public String target() {
+        return cluster;
+    }
+
+    /** The member with most data of each old cluster. */
+    @Override
+    protected List<Survivor> find() throws InterruptedException {
+        List<Survivor> all = new ArrayList<>();
+        for (FenceMember fence : fences) {
+            if (fence.wasReached()) {
+                fence.oldData().filter(DataDirectory::startable).ifPresent(data -> all.add(new Survivor(fence.node(), data)));
+            }
+        }
+        all.sort(Comparator.comparing(Survivor::data, DataDirectory.BEST_FIRST));
+        Set<Long> clusters = new HashSet<>();
+        return all.stream().filter(member -> clusters.add(member.data().clusterId())).toList();
+    }
+
+    @Override
+    protected StepState judge(List<Survivor> found) throws InterruptedException {
+        for (Survivor member : found) {
+            if (member.node().status().alive()) {
+                return StepState.unknownUntil(FenceMember.TITLE, List.of("save a snapshot in " + directory));
+            }
+        }
+        List<Path> files = found.stream().map(this::file).toList();
+        List<String> missing = files.stream().filter(file -> !Files.exists(file)).map(file -> "save " + file).toList();
+        return missing.isEmpty()
+                ? StepState.done(files.stream().map(Path::toString).collect(Collectors.joining(", ")))
+                : StepState.needed("it may have writes that the recovered cluster lacks", missing);
+    }
+
+    private Path file(Survivor member) {
+        return directory.resolve("%x-%d.db".formatted(member.data().clusterId(), member.data().lastIndex()));
+    }
+
+    @Override
+    protected void change(List<Survivor> found) throws InterruptedException {
+        for (Survivor member : found) {
+            new DataSalvage(member).saveTo(file(member));
+        }
+        saved = found.stream().map(this::file).toList();
+    }
+
+    @Override
+    public List<String> notes() {
+        return saved.stream()
+                .map(file -> "to see what only the old cluster has: snapshot diff " + Quoting.of(file.toString()) + " --context " + cluster)
+                .toList();
+    }
+}
