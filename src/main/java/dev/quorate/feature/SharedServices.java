@@ -1,6 +1,5 @@
 package dev.quorate.feature;
 
-import dev.quorate.change.journal.RecordedRetirements;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
@@ -20,6 +19,7 @@ import dev.quorate.change.hosts.LostHosts;
 import dev.quorate.change.hosts.SshClusterHosts;
 import dev.quorate.change.journal.EndpointDiagnosis;
 import dev.quorate.change.journal.RecordWarnings;
+import dev.quorate.change.journal.RecordedRetirements;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.runner.ApiOperationRunner;
@@ -85,7 +85,8 @@ public final class SharedServices implements AutoCloseable {
         this.environment = Map.copyOf(environment);
         this.clock = clock;
         this.clients = clients;
-        this.connections = new Lazy<>(() -> new Connections(sessions(), settings -> clients.connect(settings, new RecordedRetirements(home())), passwords));
+        this.connections = new Lazy<>(() -> new Connections(
+                sessions(), settings -> clients.connect(settings, new RecordedRetirements(home())), passwords));
         this.sshHosts = new Lazy<>(() -> new SshHosts(questions, environment, SshLimits.USUAL));
     }
 

@@ -1,7 +1,5 @@
 package dev.quorate.testing;
 
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Files;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdVersion;
@@ -43,8 +41,10 @@ import dev.quorate.testing.etcd.IndependentClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -185,21 +185,25 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Where the files of {@code member} are. */
-public NodeLayout layout(String member) {
-return known().layouts(each -> host(each.name())).stream().filter(layout -> layout.member().name().equals(member)).findFirst().orElseThrow();
-}
+    public NodeLayout layout(String member) {
+        return known().layouts(each -> host(each.name())).stream()
+                .filter(layout -> layout.member().name().equals(member))
+                .findFirst()
+                .orElseThrow();
+    }
 
-/** Leaves the files of {@code member} as earlier releases wrote them: without data, it starts a new cluster. */
-public void allowEmptyStart(String member) throws IOException {
-NodeLayout layout = layout(member);
-for (Path file : List.of(layout.node().configuration().file(), layout.spec().service().file())) {
-FileTime changed = Files.getLastModifiedTime(file);
-Files.writeString(file, Files.readString(file).replaceAll("(?i)(cluster.state\\W+)existing", "$1new"));
-Files.setLastModifiedTime(file, changed);
-}
-}
+    /** Leaves the files of {@code member} as earlier releases wrote them: without data, it starts a new cluster. */
+    public void allowEmptyStart(String member) throws IOException {
+        NodeLayout layout = layout(member);
+        for (Path file : List.of(
+                layout.node().configuration().file(), layout.spec().service().file())) {
+            FileTime changed = Files.getLastModifiedTime(file);
+            Files.writeString(file, Files.readString(file).replaceAll("(?i)(cluster.state\\W+)existing", "$1new"));
+            Files.setLastModifiedTime(file, changed);
+        }
+    }
 
-/** Saves a snapshot, for operations that take one before they change anything. */
+    /** Saves a snapshot, for operations that take one before they change anything. */
     public static void save(EtcdClient client, Path file) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             client.maintenance().snapshot(client.endpoints().getFirst(), (part, _) -> channel.write(part));

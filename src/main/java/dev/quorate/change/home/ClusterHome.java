@@ -73,9 +73,11 @@ public record ClusterHome(Path directory) {
     }
 
     /** Records what the cluster is: its ID, its members, and those that recoveries have left out. */
-public Path identity() { return directory.resolve("journal").resolve("identity"); }
+    public Path identity() {
+        return directory.resolve("journal").resolve("identity");
+    }
 
-/** See {@link RevisionRecord}. */
+    /** See {@link RevisionRecord}. */
     public Path revision() {
         return directory.resolve("journal").resolve("revision");
     }

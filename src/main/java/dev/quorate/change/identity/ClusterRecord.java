@@ -1,13 +1,13 @@
 package dev.quorate.change.identity;
 
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.change.node.Node;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.quorate.change.node.Node;
-import dev.quorate.adapter.etcd.ResponseHeader;
 import java.util.stream.Stream;
 
 /**
@@ -21,8 +21,14 @@ import java.util.stream.Stream;
  * @param leftOut members of those clusters that have not joined again on their hosts
  */
 public record ClusterRecord(
-        long clusterId, String token, Instant since, Instant written, long revision,
-        Map<Long, String> members, List<Long> retired, List<LeftOutMember> leftOut) {
+        long clusterId,
+        String token,
+        Instant since,
+        Instant written,
+        long revision,
+        Map<Long, String> members,
+        List<Long> retired,
+        List<LeftOutMember> leftOut) {
     /** The hosts of the old cluster keep its record, which is older than that of any recovery. */
     public static final Comparator<ClusterRecord> BY_AGE =
             Comparator.comparing(ClusterRecord::since).thenComparing(ClusterRecord::written);
@@ -38,7 +44,8 @@ public record ClusterRecord(
         if (header.clusterId() == 0 || (header.clusterId() == clusterId && members.containsKey(header.memberId()))) {
             return false;
         }
-        return retired.contains(header.clusterId()) || leftOut.stream().anyMatch(member -> member.matches(authority, header, clusterId));
+        return retired.contains(header.clusterId())
+                || leftOut.stream().anyMatch(member -> member.matches(authority, header, clusterId));
     }
 
     /** Whether {@code node} is left out, and has not joined again on any host. */
@@ -48,7 +55,11 @@ public record ClusterRecord(
 
     /** The names of the members that are left out, and have not joined again on any host. */
     public List<String> outsiders() {
-        return leftOut.stream().map(LeftOutMember::name).filter(name -> !members.containsValue(name)).distinct().toList();
+        return leftOut.stream()
+                .map(LeftOutMember::name)
+                .filter(name -> !members.containsValue(name))
+                .distinct()
+                .toList();
     }
 
     /** Whether it has the ID and all members of {@code seen}, and knows those that are left out. */
@@ -71,14 +82,21 @@ public record ClusterRecord(
     public ClusterRecord followedBy(ClusterRecord seen, Map<String, String> addresses) {
         Instant now = seen.written.isAfter(written) ? seen.written : written.plusSeconds(1);
         boolean sameData = clusterId == seen.clusterId && seen.leftOut.stream().allMatch(this::hasLeftOut);
-        Stream<LeftOutMember> earlier = leftOut.stream()
-                .filter(member -> !member.address().equals(addresses.get(member.name())));
-        Stream<LeftOutMember> added = seen.leftOut.stream().filter(member -> !hasLeftOut(member)).map(this::identified);
+        Stream<LeftOutMember> earlier =
+                leftOut.stream().filter(member -> !member.address().equals(addresses.get(member.name())));
+        Stream<LeftOutMember> added =
+                seen.leftOut.stream().filter(member -> !hasLeftOut(member)).map(this::identified);
         return new ClusterRecord(
-                seen.clusterId, seen.token, sameData ? since : now, now,
+                seen.clusterId,
+                seen.token,
+                sameData ? since : now,
+                now,
                 sameData ? Math.max(revision, seen.revision) : seen.revision,
                 seen.members,
-                Stream.concat(retired.stream(), Stream.of(clusterId)).filter(id -> id != seen.clusterId).distinct().toList(),
+                Stream.concat(retired.stream(), Stream.of(clusterId))
+                        .filter(id -> id != seen.clusterId)
+                        .distinct()
+                        .toList(),
                 Stream.concat(earlier, added).toList());
     }
 

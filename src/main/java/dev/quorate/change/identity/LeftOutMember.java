@@ -18,19 +18,21 @@ public record LeftOutMember(String name, String address, String endpoint, long c
     }
 
     /**
- * Whether it is the one that has sent {@code header} from the endpoint {@code authority}, as far as is known.
- *
- * @param recovered the ID of the cluster that has replaced its own
- */
-boolean matches(String authority, ResponseHeader header, long recovered) {
+     * Whether it is the one that has sent {@code header} from the endpoint {@code authority}, as far as is known.
+     *
+     * @param recovered the ID of the cluster that has replaced its own
+     */
+    boolean matches(String authority, ResponseHeader header, long recovered) {
         if (memberId != 0) {
             return header.clusterId() == clusterId && header.memberId() == memberId;
         }
-        return authority.equals(endpoint) && header.clusterId() != recovered && (clusterId == 0 || header.clusterId() == clusterId);
+        return authority.equals(endpoint)
+                && header.clusterId() != recovered
+                && (clusterId == 0 || header.clusterId() == clusterId);
     }
 
     /** Whether both are the same member on the same host. */
-public boolean isSameAs(LeftOutMember other) {
+    public boolean isSameAs(LeftOutMember other) {
         return name.equals(other.name) && address.equals(other.address);
     }
 }

@@ -1,20 +1,20 @@
 package dev.quorate.change.identity;
 
-import dev.quorate.base.files.AtomicFile;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
-import dev.quorate.adapter.remote.FileAccess;
-import java.nio.file.Files;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.change.node.Node;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.quorate.change.node.Node;
-import dev.quorate.base.failure.OperatorException;
 import java.util.Optional;
-import dev.quorate.base.concurrent.ParallelWork;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * @param onHosts those of the hosts that were asked, by the names of their members
  */
 public record RecordCopies(Optional<ClusterRecord> here, Map<String, ClusterRecord> onHosts) {
+    /** Matches the copy on any host, for messages. */
+    public static final Path PATTERN = Path.of("/var/lib/quorate-*/cluster");
+
     private static final int HOSTS_AT_ONCE = 16;
 
     /** @param file the copy of this machine */
@@ -39,25 +42,30 @@ public record RecordCopies(Optional<ClusterRecord> here, Map<String, ClusterReco
 
     /** The copy on the host of {@code node}. */
     public static Optional<ClusterRecord> on(Node node) throws InterruptedException {
-        return node.host().files().present(file(node)).flatMap(found -> RecordText.parse(new String(found.content(), StandardCharsets.UTF_8)));
+        return node.host()
+                .files()
+                .present(file(node))
+                .flatMap(found -> RecordText.parse(new String(found.content(), StandardCharsets.UTF_8)));
     }
 
     /** The copy in {@code file}, on this machine. */
-    public static Optional<ClusterRecord> in(Path file) { return RecordText.parse(text(file)); }
+    public static Optional<ClusterRecord> in(Path file) {
+        return RecordText.parse(text(file));
+    }
 
-/** Like {@link #in}, but empty unless the cluster was recovered. Every line that connects asks this, so others are not parsed. */
-public static Optional<ClusterRecord> ofRecovered(Path file) {
-String text = text(file);
-return text.contains("\nleft-out ") || text.contains("\nretired ") ? RecordText.parse(text) : Optional.empty();
-}
+    /** Like {@link #in}, but empty unless the cluster was recovered. Every line that connects asks this, so others are not parsed. */
+    public static Optional<ClusterRecord> ofRecovered(Path file) {
+        String text = text(file);
+        return text.contains("\nleft-out ") || text.contains("\nretired ") ? RecordText.parse(text) : Optional.empty();
+    }
 
-private static String text(Path file) { try { return Files.isReadable(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+    private static String text(Path file) {
+        try {
+            return Files.isReadable(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
         } catch (IOException e) {
             throw new OperatorException(Failure.of(ExitCode.IO, "cannot read " + file), e);
         }
     }
-
-    
 
     /** The directory on a member's host that has nothing but the record. */
     public static Path directory(Node node) {

@@ -1,15 +1,15 @@
 package dev.quorate.change.identity;
 
-import java.util.ArrayList;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.charset.StandardCharsets;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
 
 /** The stored form of a {@link ClusterRecord}, which {@code docs/clusters.md} describes. Unknown lines are ignored. */
 final class RecordText {
@@ -32,8 +32,14 @@ final class RecordText {
                 "revision " + record.revision()));
         record.members().forEach((id, name) -> lines.add("member %x %s".formatted(id, encoded(name))));
         record.retired().forEach(id -> lines.add("retired %x".formatted(id)));
-        record.leftOut().forEach(member -> lines.add("left-out %s %s %s %x %x"
-                .formatted(encoded(member.name()), member.address(), member.endpoint(), member.clusterId(), member.memberId())));
+        record.leftOut()
+                .forEach(member -> lines.add("left-out %s %s %s %x %x"
+                        .formatted(
+                                encoded(member.name()),
+                                member.address(),
+                                member.endpoint(),
+                                member.clusterId(),
+                                member.memberId())));
         lines.add(END);
         return String.join("\n", lines) + "\n";
     }
@@ -41,7 +47,9 @@ final class RecordText {
     /** Empty if {@code text} is damaged, or of another version. */
     static Optional<ClusterRecord> parse(String text) {
         List<String> lines = text.lines().toList();
-        if (lines.isEmpty() || !lines.getFirst().equals(HEADING) || !lines.getLast().equals(END)) {
+        if (lines.isEmpty()
+                || !lines.getFirst().equals(HEADING)
+                || !lines.getLast().equals(END)) {
             return Optional.empty();
         }
         try {
@@ -79,7 +87,8 @@ final class RecordText {
     }
 
     private List<String[]> all(String key, int values) {
-        List<String[]> found = lines.stream().filter(words -> words[0].equals(key)).toList();
+        List<String[]> found =
+                lines.stream().filter(words -> words[0].equals(key)).toList();
         if (found.stream().anyMatch(words -> words.length <= values)) {
             throw new IllegalArgumentException(key);
         }

@@ -20,6 +20,9 @@ public record EndpointDiagnosis(RecordWarnings records) {
     public Diagnosis of(ProbeResult result, Map<Endpoint, Long> quotas) {
         String flags = ConnectionFlags.of(records.sessions());
         Diagnosis found = Diagnosis.of(result, flags);
+        if (result instanceof ClusterState state && records.retired(state).isPresent()) {
+            found = Diagnosis.of(ClusterCondition.SPLIT, flags);
+        }
         if (result instanceof ClusterState state && found.condition() != ClusterCondition.SPLIT) {
             found = QuotaUse.addTo(withFallenRevision(found, state, flags), state, quotas, flags);
         }

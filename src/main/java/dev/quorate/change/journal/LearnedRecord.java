@@ -1,17 +1,17 @@
 package dev.quorate.change.journal;
 
-import dev.quorate.change.home.ClusterHome;
-import dev.quorate.change.identity.ClusterRecord;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.home.JoinedMembers;
 import dev.quorate.change.home.KnownCluster;
-import java.util.List;
+import dev.quorate.change.identity.ClusterRecord;
+import dev.quorate.change.identity.RecordCopies;
 import dev.quorate.change.node.Node;
 import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.base.failure.OperatorException;
+import java.util.List;
 import java.util.Optional;
-import dev.quorate.base.concurrent.ParallelWork;
-import dev.quorate.change.identity.RecordCopies;
 import java.util.stream.Stream;
 
 /** Brings a home up to date with what the consoles of other operators have recorded on the hosts. */
@@ -42,7 +42,8 @@ public final class LearnedRecord {
     public static void keep(KnownCluster cluster, ClusterRecord record) {
         ClusterHome home = cluster.home();
         Optional<ClusterRecord> own = RecordCopies.in(home.identity());
-        if (own.filter(known -> ClusterRecord.BY_AGE.compare(known, record) >= 0).isPresent()) {
+        if (own.filter(known -> ClusterRecord.BY_AGE.compare(known, record) >= 0)
+                .isPresent()) {
             return;
         }
         JoinedMembers joined = JoinedMembers.of(home);

@@ -1,19 +1,19 @@
 package dev.quorate.change.journal;
 
-import dev.quorate.change.home.ClusterHome;
-import dev.quorate.change.identity.ClusterRecord;
-import java.time.Duration;
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.etcd.RetiredMembers;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.identity.ClusterRecord;
+import dev.quorate.change.identity.RecordCopies;
+import dev.quorate.session.QuorateHome;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import dev.quorate.session.QuorateHome;
-import dev.quorate.change.identity.RecordCopies;
-import dev.quorate.adapter.etcd.ResponseHeader;
-import dev.quorate.adapter.etcd.RetiredMembers;
 
 /**
  * The retired members of all clusters in a home: a line may reach them by {@code --endpoints}, without any context. The records are
@@ -47,7 +47,10 @@ public final class RecordedRetirements implements RetiredMembers {
                 .findFirst()
                 .map(cluster -> new Failure(
                         "%s belongs to the old cluster, which the recovery of %s at %s has replaced"
-                                .formatted(endpoint.authority(), cluster.getKey(), cluster.getValue().since()),
+                                .formatted(
+                                        endpoint.authority(),
+                                        cluster.getKey(),
+                                        cluster.getValue().since()),
                         "run 'recover %s'".formatted(cluster.getKey()),
                         ExitCode.ERROR));
     }
@@ -55,8 +58,10 @@ public final class RecordedRetirements implements RetiredMembers {
     private synchronized Map<String, ClusterRecord> records() {
         if (System.nanoTime() - readAt > VALID_NANOS) {
             Map<String, ClusterRecord> found = new LinkedHashMap<>();
-            for (String name : Objects.requireNonNullElse(home.clusters().toFile().list(), new String[0])) {
-                RecordCopies.ofRecovered(new ClusterHome(home.cluster(name)).identity()).ifPresent(record -> found.put(name, record));
+            for (String name :
+                    Objects.requireNonNullElse(home.clusters().toFile().list(), new String[0])) {
+                RecordCopies.ofRecovered(new ClusterHome(home.cluster(name)).identity())
+                        .ifPresent(record -> found.put(name, record));
             }
             records = found;
             readAt = System.nanoTime();

@@ -1,6 +1,5 @@
 package dev.quorate.change.journal;
 
-import java.nio.file.attribute.FileTime;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -10,6 +9,7 @@ import dev.quorate.session.health.SizeLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -33,15 +33,21 @@ public record RevisionRecord(Path file, Instant time, long revision) {
     }
 
     /** Records that the cluster got its data at {@code time}. */
-static void write(ClusterHome home, long revision, Instant time) {
-write(home, revision);
-try { Files.setLastModifiedTime(home.revision(), FileTime.from(time)); } catch (IOException e) {
-throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + home.revision()), e); }
-}
+    static void write(ClusterHome home, long revision, Instant time) {
+        write(home, revision);
+        try {
+            Files.setLastModifiedTime(home.revision(), FileTime.from(time));
+        } catch (IOException e) {
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + home.revision()), e);
+        }
+    }
 
-/** Empty if there is none, or if it is damaged. */
+    /** Empty if there is none, or if it is damaged. */
     public static Optional<RevisionRecord> of(ClusterHome home) {
-        Path file = home.revision();
+        return in(home.revision());
+    }
+
+    static Optional<RevisionRecord> in(Path file) {
         try {
             return Optional.of(new RevisionRecord(
                     file,

@@ -1,10 +1,10 @@
 package dev.quorate.change.node;
 
-import java.util.List;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.quorate.adapter.remote.ShellScript;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -49,13 +49,19 @@ public record StartGuard(Node node) {
             # Written by quorate. To start this member without data, delete this file and run systemctl daemon-reload.
             [Service]
             ExecStartPre=+/bin/sh -c %s %s\
-            """.formatted(ServiceUnit.word(CHECK), ServiceUnit.word(node.logDirectory().toString()));
+            """.formatted(
+                ServiceUnit.word(CHECK), ServiceUnit.word(node.logDirectory().toString()));
     }
 
     /** @param files that may configure the member */
     public Presence find(List<Path> files) throws InterruptedException {
         Stream<Object> fixed = Stream.of(node.logDirectory(), unit(), dropIn(), text(), NEW);
-        List<String> lines = node.host().run(SHOW.reads(Stream.concat(fixed, files.stream()).toArray())).orThrow().text().lines().toList();
+        List<String> lines = node.host()
+                .run(SHOW.reads(Stream.concat(fixed, files.stream()).toArray()))
+                .orThrow()
+                .text()
+                .lines()
+                .toList();
         return new Presence(
                 lines.contains("log"),
                 files.stream().filter(file -> lines.contains("new " + file)).toList(),
@@ -93,7 +99,9 @@ public record StartGuard(Node node) {
 
     private void change(String text, List<Path> founding) throws InterruptedException {
         Stream<Object> fixed = Stream.of(unit(), dropIn(), text, NEW);
-        node.host().run(SET.changes(Stream.concat(fixed, founding.stream()).toArray())).orThrow();
+        node.host()
+                .run(SET.changes(Stream.concat(fixed, founding.stream()).toArray()))
+                .orThrow();
     }
 
     private String unit() {

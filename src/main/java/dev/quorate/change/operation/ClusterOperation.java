@@ -26,9 +26,9 @@ public interface ClusterOperation {
     String name();
 
     /** Reads from the hosts what decides which stages the plan has. Called before each {@link #plan}; changes nothing. */
-default void survey(OperationContext cluster) throws InterruptedException {}
+    default void survey(OperationContext cluster) throws InterruptedException {}
 
-/**
+    /**
      * Returns the stages, in order. Called for each dry run, with read-only hosts, and again for the real run. It must
      * only build steps, and must always build the same ones for the same cluster.
      */

@@ -1,12 +1,12 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.base.failure.Failure;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.KeptClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.ClientSettings;
 import dev.quorate.change.home.ClusterLock;
@@ -257,8 +257,12 @@ public final class OperationRunner {
     }
 
     private static Plan plan(ClusterOperation operation, OperationContext context) {
-        try { operation.survey(context); } catch (InterruptedException e) { throw new OperatorException(Failure.INTERRUPTION, e); }
-return new Plan(operation.name(), "run '" + operation.name() + "' again", operation.plan(context));
+        try {
+            operation.survey(context);
+        } catch (InterruptedException e) {
+            throw new OperatorException(Failure.INTERRUPTION, e);
+        }
+        return new Plan(operation.name(), "run '" + operation.name() + "' again", operation.plan(context));
     }
 
     /** How a client on this machine connects to the cluster. */

@@ -1,25 +1,27 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.change.home.ClusterLock;
 import dev.quorate.change.identity.ClusterRecord;
-import java.util.List;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.operation.OperationContext;
-import java.util.Optional;
 import dev.quorate.change.identity.RecordCopies;
+import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.StartGuard;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Refuses a plan if the record on the hosts shows that this home is out of date: the plan would create an empty cluster in place of
- * an existing one, or start members that a recovery has left out.
+ * an existing one, or start members that a recovery has left out. Warns of an unfinished recovery.
  *
  * @param anew whether the operator allows a new cluster on hosts that had one
  */
 record CheckRecord(OperationContext cluster, boolean anew) implements CheckStep {
     @Override
     public String title() {
-        return "check record on hosts";
+        return "check records";
     }
 
     @Override
@@ -30,24 +32,39 @@ record CheckRecord(OperationContext cluster, boolean anew) implements CheckStep 
     @Override
     public StepState inspect() throws InterruptedException {
         RecordCopies copies = RecordCopies.read(cluster.home().identity(), OperationContext.nodes(cluster.reached()));
-        Optional<ClusterRecord> record = copies.newest().filter(found -> found.token().equals(cluster.spec().token()));
+        Optional<ClusterRecord> record = copies.newest()
+                .filter(found -> found.token().equals(cluster.spec().token()));
         if (record.isEmpty()) {
-            return StepState.done();
+            return done();
         }
         for (NodeLayout layout : cluster.current()) {
             String name = layout.member().name();
             if (record.get().leavesOut(layout.node())) {
                 return StepState.blocked(
-                        "a recovery at %s has left out %s, which this machine still counts as a member".formatted(record.get().since(), name),
+                        "a recovery at %s has left out %s, which this machine still counts as a member"
+                                .formatted(record.get().since(), name),
                         "run 'recover %s', which updates the records of this machine".formatted(target()));
             }
             if (!anew && !layout.joined() && copies.onHosts().containsKey(name) && hasLostData(layout)) {
                 return StepState.blocked(
-                        "%s was a member of cluster %x and has no data now, so it would start an empty cluster".formatted(name, record.get().clusterId()),
-                        "run 'recover %1$s' to repair that cluster, or 'cluster down %1$s' to give it up".formatted(target()));
+                        "%s was a member of cluster %x and has no data now, so it would start an empty cluster"
+                                .formatted(name, record.get().clusterId()),
+                        "run 'recover %1$s' to repair that cluster, or 'cluster down %1$s' to give it up"
+                                .formatted(target()));
             }
         }
-        return StepState.done();
+        return done();
+    }
+
+    private StepState done() {
+        boolean unfinished = Files.exists(cluster.home().recovery())
+                && ClusterLock.holder(cluster.home())
+                        .filter(command -> command.startsWith("recover "))
+                        .isEmpty();
+        String warning =
+                "a recovery is not complete: 'recover %1$s' shows how to continue it, 'recover abort %1$s' gives it up"
+                        .formatted(target());
+        return StepState.done("", unfinished ? List.of(warning) : List.of());
     }
 
     /** A host without the unit was cleared on purpose. */

@@ -1,6 +1,5 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.step.member.PreventEmptyStart;
 import static dev.quorate.change.operation.OperationContext.nodes;
 
 import dev.quorate.adapter.etcd.Endpoint;
@@ -22,10 +21,10 @@ import dev.quorate.change.step.host.PrepareDirectories;
 import dev.quorate.change.step.host.WriteProfile;
 import dev.quorate.change.step.member.AwaitHealthy;
 import dev.quorate.change.step.member.CheckMembers;
-
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.ParkFormerData;
 import dev.quorate.change.step.member.ParkLeftovers;
+import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.step.member.StartMember;
@@ -97,7 +96,7 @@ public final class ClusterStages {
             steps.add(new CheckMembers(expected, onRecord, asItWas(), moving));
         }
         steps.add(new CheckRecord(cluster, options.park()));
-steps.addAll(source.checks(hosts()));
+        steps.addAll(source.checks(hosts()));
         steps.addAll(source.packageChecks(reached));
         return new Stage("check hosts", Stage.Order.PARALLEL, steps);
     }
@@ -276,15 +275,18 @@ steps.addAll(source.checks(hosts()));
     }
 
     /** Belongs after the cluster has formed. */
-public Stage preventEmptyStart() {
-return Stage.parallel(cluster.current(), layout -> new PreventEmptyStart(layout, cluster.home().isAdopted()));
-}
+    public Stage preventEmptyStart() {
+        return Stage.parallel(
+                cluster.current(),
+                layout -> new PreventEmptyStart(layout, cluster.home().isAdopted()));
+    }
 
-public Stage recordCluster() {
-return Stage.of(new RecordCluster(cluster, OperationContext.current(cluster.all()), List.of())).onlyIf(!current().isEmpty());
-}
+    public Stage recordCluster() {
+        return Stage.of(new RecordCluster(cluster, OperationContext.current(cluster.all()), List.of()))
+                .onlyIf(!current().isEmpty());
+    }
 
-public Stage rememberMembers() {
+    public Stage rememberMembers() {
         return Stage.of(cluster.remember(names(OperationContext.current(cluster.all()))));
     }
 
@@ -303,8 +305,8 @@ public Stage rememberMembers() {
             serving.add(member);
             joining.add(Stage.of(cluster.awaitHealthy(List.copyOf(serving))));
             joining.add(Stage.of(new RecordCluster(cluster, List.copyOf(joined), List.of())));
-joining.add(Stage.of(new PreventEmptyStart(member, false)));
-joining.add(Stage.of(cluster.remember(names(joined))));
+            joining.add(Stage.of(new PreventEmptyStart(member, false)));
+            joining.add(Stage.of(cluster.remember(names(joined))));
             joining.forEach(stage -> stages.add(stage.inBranch("newcomers")));
         }
         return stages;

@@ -1,25 +1,25 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.identity.ClusterRecord;
-import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.change.identity.LeftOutMember;
-import java.util.List;
-import dev.quorate.model.spec.MemberSettings;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.change.operation.OperationContext;
-import dev.quorate.base.failure.OperatorException;
-import java.util.Optional;
-import dev.quorate.change.identity.RecordCopies;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.identity.ClusterRecord;
+import dev.quorate.change.identity.LeftOutMember;
+import dev.quorate.change.identity.RecordCopies;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.member.StopMember;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
-import dev.quorate.change.step.member.StopMember;
+import dev.quorate.model.spec.MemberSettings;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -38,7 +38,8 @@ public final class FenceMember implements Step {
 
     /** @param record of the recovered cluster, once there is one */
     public FenceMember(OperationContext cluster, LeftOutMember member, Supplier<Optional<ClusterRecord>> record) {
-        NodeSpec host = cluster.spec().member(member.name())
+        NodeSpec host = cluster.spec()
+                .member(member.name())
                 .filter(known -> known.address().equals(member.address()))
                 .orElseGet(() -> NodeSpec.of(member.name(), member.address()));
         this.member = member;
@@ -48,16 +49,23 @@ public final class FenceMember implements Step {
 
     /** Fences {@code members} by the record of this machine. */
     public static Stage all(OperationContext cluster, List<LeftOutMember> members) {
-        return Stage.parallel(members, member -> new FenceMember(cluster, member, () -> RecordCopies.in(cluster.home().identity())));
+        return Stage.parallel(
+                members,
+                member -> new FenceMember(
+                        cluster, member, () -> RecordCopies.in(cluster.home().identity())));
     }
 
     /** Fences the members on record whose hosts an operation has reached anyway. */
     static Stage reached(OperationContext cluster) {
-        return all(cluster, RecordCopies.in(cluster.home().identity()).stream()
-                .flatMap(record -> record.leftOut().stream())
-                .filter(member -> cluster.joining().stream().map(NodeLayout::member)
-                        .anyMatch(host -> host.name().equals(member.name()) && host.address().equals(member.address())))
-                .toList());
+        return all(
+                cluster,
+                RecordCopies.in(cluster.home().identity()).stream()
+                        .flatMap(record -> record.leftOut().stream())
+                        .filter(member -> cluster.joining().stream()
+                                .map(NodeLayout::member)
+                                .anyMatch(host -> host.name().equals(member.name())
+                                        && host.address().equals(member.address())))
+                        .toList());
     }
 
     @Override
@@ -87,7 +95,9 @@ public final class FenceMember implements Step {
     public StepState inspect() throws InterruptedException {
         try {
             reached = false;
-            boolean fenced = node.status().inactive() && !startsAtBoot() && RecordCopies.on(node).filter(this::names).isPresent();
+            boolean fenced = node.status().inactive()
+                    && !startsAtBoot()
+                    && RecordCopies.on(node).filter(this::names).isPresent();
             StepState state = fenced ? StepState.done("fenced") : unfenced();
             reached = true;
             return state;
@@ -95,7 +105,10 @@ public final class FenceMember implements Step {
             if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
                 throw e;
             }
-            return StepState.done("left out", List.of("it is not fenced, and may form the old cluster again: " + e.failure().what()));
+            return StepState.done(
+                    "left out",
+                    List.of("it is not fenced, and may form the old cluster again: "
+                            + e.failure().what()));
         }
     }
 
@@ -117,19 +130,24 @@ public final class FenceMember implements Step {
         return node.readData()
                 .filter(data -> member.clusterId() != 0 || isCalledSo(data))
                 .filter(data -> record.get()
-                        .filter(known -> known.retires(member.endpoint(), new ResponseHeader(data.clusterId(), data.memberId(), 0, 0)))
+                        .filter(known -> known.retires(
+                                member.endpoint(), new ResponseHeader(data.clusterId(), data.memberId(), 0, 0)))
                         .isPresent());
     }
 
     private boolean isCalledSo(DataDirectory data) {
         return data.database().stream()
                 .flatMap(database -> database.cluster().members().stream())
-                .anyMatch(listed -> listed.id() == data.memberId() && listed.name().equals(member.name()));
+                .anyMatch(listed ->
+                        listed.id() == data.memberId() && listed.name().equals(member.name()));
     }
 
     private boolean startsAtBoot() throws InterruptedException {
         return node.hasUnit()
-                && node.host().run(ShellCommand.reads("systemctl", "is-enabled", "--", node.service())).text().startsWith("enabled");
+                && node.host()
+                        .run(ShellCommand.reads("systemctl", "is-enabled", "--", node.service()))
+                        .text()
+                        .startsWith("enabled");
     }
 
     @Override

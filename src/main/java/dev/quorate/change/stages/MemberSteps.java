@@ -1,10 +1,5 @@
 package dev.quorate.change.stages;
 
-import java.util.Arrays;
-import java.util.Optional;
-import dev.quorate.model.nodeconfig.RenderedFile;
-import java.nio.charset.StandardCharsets;
-import dev.quorate.change.step.host.WantedFile;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.change.adoption.FoundContent;
 import dev.quorate.change.node.AwaitedChanges;
@@ -20,6 +15,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.PrepareDirectories;
 import dev.quorate.change.step.member.EditManifest;
+import dev.quorate.change.step.host.WantedFile;
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.MoveData;
 import dev.quorate.change.step.member.RestartMember;
@@ -32,13 +28,17 @@ import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.RememberingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeTimeouts;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The steps that install what a member is started with, and the reasons they give for a restart. */
@@ -61,7 +61,9 @@ public record MemberSteps(
 
     /** Writes etcd's configuration file. See {@link #of}. */
     public static Step writeConfiguration(NodeLayout layout, String mark, boolean adopted) {
-        ContentComparison meaning = adopted ? new FoundContent(layout)::ofConfiguration : foundedElsewhere(layout, layout.configurationFile());
+        ContentComparison meaning = adopted
+                ? new FoundContent(layout)::ofConfiguration
+                : foundedElsewhere(layout, layout.configurationFile());
         return new WriteNodeConfig(layout.node(), layout.configurationFile(), layout.otherForms(mark), meaning);
     }
 
@@ -70,15 +72,21 @@ public record MemberSteps(
         if (layout.spec().service().hasPods()) {
             return new EditManifest(layout);
         }
-        ContentComparison meaning = adopted ? new FoundContent(layout)::ofUnit : foundedElsewhere(layout, Optional.of(layout.unit().rendered()));
-return new WriteUnit(layout.host(), layout.unit(), layout.joined(), meaning); }
+        ContentComparison meaning = adopted
+                ? new FoundContent(layout)::ofUnit
+                : foundedElsewhere(layout, Optional.of(layout.unit().rendered()));
+        return new WriteUnit(layout.host(), layout.unit(), layout.joined(), meaning);
+    }
 
-/** Accepts the state {@code existing} of a member that has its data, although this home has no record of the cluster. */
-private static ContentComparison foundedElsewhere(NodeLayout layout, Optional<RenderedFile> wanted) {
-if (layout.joined() || layout.joins() || wanted.isEmpty()) { return ContentComparison.LITERAL; }
-byte[] joined = WantedFile.asJoined(wanted.get().content()).getBytes(StandardCharsets.UTF_8);
-return host -> Arrays.equals(host.files().read(wanted.get().path()), joined) && host.files().stat(layout.node().data()).isPresent();
-}
+    /** Accepts the state {@code existing} of a member that has its data, although this home has no record of the cluster. */
+    private static ContentComparison foundedElsewhere(NodeLayout layout, Optional<RenderedFile> wanted) {
+        if (layout.joined() || layout.joins() || wanted.isEmpty()) {
+            return ContentComparison.LITERAL;
+        }
+        byte[] joined = WantedFile.asJoined(wanted.get().content()).getBytes(StandardCharsets.UTF_8);
+        return host -> Arrays.equals(host.files().read(wanted.get().path()), joined)
+                && host.files().stat(layout.node().data()).isPresent();
+    }
 
     /**
      * Moves the member to the addresses, ports and data directory of the cluster file. It is restarted even if it has been

@@ -1,7 +1,6 @@
 package dev.quorate.change.stages;
 
 import dev.quorate.change.identity.RecordCopies;
-import dev.quorate.change.step.member.RemoveStartGuard;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeDirectory;
@@ -16,6 +15,7 @@ import dev.quorate.change.step.host.RemoveUser;
 import dev.quorate.change.step.member.ParkDataDirectory;
 import dev.quorate.change.step.member.PurgeData;
 import dev.quorate.change.step.member.RemoveService;
+import dev.quorate.change.step.member.RemoveStartGuard;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Stage;
@@ -61,8 +61,9 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
                 Stage.parallel(
                         leaving,
                         layout -> new RemoveService(layout.host(), layout.spec().service())),
-                Stage.parallel(leaving, layout -> new RemoveStartGuard(layout.node())).onlyIf(spec.service().onHosts()),
-Stage.parallel(leaving, this::removeFiles),
+                Stage.parallel(leaving, layout -> new RemoveStartGuard(layout.node()))
+                        .onlyIf(spec.service().onHosts()),
+                Stage.parallel(leaving, this::removeFiles),
                 Stage.parallel(leaving, layout -> new RemoveFirewallRules(layout.firewall(), layout.firewallRules()))
                         .onlyIf(spec.firewall().kind() != FirewallSpec.Kind.NONE),
                 Stage.parallel(
@@ -95,7 +96,7 @@ Stage.parallel(leaving, this::removeFiles),
         layout.configurationFile().ifPresent(file -> files.add(file.path()));
         layout.profileFile().ifPresent(file -> files.add(file.path()));
         files.add(ChangeRecords.directory(layout.node()));
-files.add(RecordCopies.directory(layout.node()));
+        files.add(RecordCopies.directory(layout.node()));
         Path pki = cluster.home().pki();
         layout.certificates(pki, pki.resolve("ca.crt")).forEach(file -> files.add(file.target()));
         List<Path> directories = layout.directories().reversed().stream()

@@ -1,7 +1,7 @@
 package dev.quorate.change.view;
 
-import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.change.stages.RecordCluster;
+import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -39,7 +39,9 @@ public record DriftView(PlanView plan, List<StepOutcome> differences, List<StepO
         List<StepOutcome> needed = report.outcomes().stream()
                 .filter(outcome -> outcome.failure().isEmpty())
                 .filter(outcome -> outcome.before() instanceof StepState.Needed
-                        && outcome.step().changes() && !isGuard(outcome)).toList();
+                        && outcome.step().changes()
+                        && !isGuard(outcome))
+                .toList();
         Set<String> differing = new LinkedHashSet<>();
         needed.stream()
                 .filter(outcome -> !isRestart(outcome))
@@ -60,11 +62,13 @@ public record DriftView(PlanView plan, List<StepOutcome> differences, List<StepO
     }
 
     /** What {@code cluster guard} adds is not in the cluster file. */
-private static boolean isGuard(StepOutcome outcome) {
-return outcome.before() instanceof StepState.Needed && Set.of(PreventEmptyStart.TITLE, RecordCluster.TITLE).contains(outcome.step().title());
-}
+    private static boolean isGuard(StepOutcome outcome) {
+        return outcome.before() instanceof StepState.Needed
+                && Set.of(PreventEmptyStart.TITLE, RecordCluster.TITLE)
+                        .contains(outcome.step().title());
+    }
 
-public boolean agrees() {
+    public boolean agrees() {
         return differences.isEmpty();
     }
 
@@ -104,10 +108,11 @@ public boolean agrees() {
             out.words("cluster up would also restart %s: %s"
                     .formatted(targets(alike), alike.first().why()));
         }
-        for (AlikeRows alike : rows(plan.report().outcomes().stream().filter(DriftView::isGuard).toList())) {
-out.words("cluster up would also %s: %s".formatted(alike.first().step(), targets(alike)));
-}
-plan.warnings().forEach(warning -> out.words("warning: " + warning));
+        for (AlikeRows alike : rows(
+                plan.report().outcomes().stream().filter(DriftView::isGuard).toList())) {
+            out.words("cluster up would also %s: %s".formatted(alike.first().step(), targets(alike)));
+        }
+        plan.warnings().forEach(warning -> out.words("warning: " + warning));
         out.words(summary());
     }
 

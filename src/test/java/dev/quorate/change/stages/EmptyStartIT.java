@@ -1,27 +1,28 @@
 package dev.quorate.change.stages;
 
-import org.junit.jupiter.api.AfterEach;
-import dev.quorate.model.spec.ConfigurationSpec;
-import dev.quorate.change.view.DriftView;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import dev.quorate.testing.LocalCluster;
-import dev.quorate.change.node.Node;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.kernel.plan.PlanReport;
-import dev.quorate.adapter.remote.ServiceStatus;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.change.node.Node;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.view.DriftView;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.model.spec.ConfigurationSpec;
+import dev.quorate.testing.LocalCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Members of a cluster that has formed lose their data, and are started as a supervisor would start them. */
 @Timeout(300)
@@ -72,10 +73,18 @@ class EmptyStartIT {
     }
 
     private static ConfigurationSpec inForm(ConfigurationSpec usual, ConfigurationSpec.Form form) {
-return new ConfigurationSpec(form, usual.file(), usual.dataDirectory(), usual.ports(), usual.listening(), usual.advertising(), usual.tls(), usual.options());
-}
+        return new ConfigurationSpec(
+                form,
+                usual.file(),
+                usual.dataDirectory(),
+                usual.ports(),
+                usual.listening(),
+                usual.advertising(),
+                usual.tls(),
+                usual.options());
+    }
 
-private void forget() throws IOException {
+    private void forget() throws IOException {
         Files.delete(cluster.known().home().joined());
         Files.delete(cluster.known().home().identity());
     }

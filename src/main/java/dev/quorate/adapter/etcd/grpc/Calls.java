@@ -31,19 +31,20 @@ final class Calls {
     private final Channels channels;
     private final TokenAuthentication authentication;
     private final EtcdSettings settings;
-private final EndpointChoice choice;
+    private final EndpointChoice choice;
     private final Sleeper pause = Sleeper.real();
 
     Calls(
             List<Endpoint> endpoints,
             Channels channels,
             TokenAuthentication authentication,
-            EtcdSettings settings, EndpointChoice choice) {
+            EtcdSettings settings,
+            EndpointChoice choice) {
         this.endpoints = endpoints;
         this.channels = channels;
         this.authentication = authentication;
         this.settings = settings;
-this.choice = choice;
+        this.choice = choice;
     }
 
     /** The same calls through {@code endpoint} only. */
@@ -112,9 +113,11 @@ this.choice = choice;
         return authentication;
     }
 
-    List<Endpoint> endpoints() { return endpoints; }
+    List<Endpoint> endpoints() {
+        return endpoints;
+    }
 
-Channels channels() {
+    Channels channels() {
         return channels;
     }
 
@@ -123,7 +126,8 @@ Channels channels() {
     }
 
     Retries retries(Rpc.Effect effect) {
-        return new Retries(effect, authentication, endpoints.size(), settings.timeouts().dial());
+        return new Retries(
+                effect, authentication, endpoints.size(), settings.timeouts().dial());
     }
 
     Duration commandTimeout() {
@@ -151,7 +155,9 @@ Channels channels() {
             try {
                 A answer = attempt(rpc, request, channel, deadline);
                 channels.good(channel.endpoint());
-if (endpoints.size() > 1) { choice.answered(channel.endpoint(), answer); }
+                if (endpoints.size() > 1) {
+                    choice.answered(channel.endpoint(), answer);
+                }
                 return answer;
             } catch (CallFailedException e) {
                 if (e.unanswered()) {
@@ -180,7 +186,7 @@ if (endpoints.size() > 1) { choice.answered(channel.endpoint(), answer); }
     }
 
     /** Sends {@code request} once, on {@code channel}. */
-<Q, A> A attempt(Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline)
+    <Q, A> A attempt(Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline)
             throws CallFailedException, InterruptedException {
         Metadata headers = headers(rpc);
         authentication.authenticate(headers, channel, deadline);

@@ -1,7 +1,7 @@
 package dev.quorate.adapter.etcd.grpc;
 
-import java.util.Collection;
 import dev.quorate.adapter.etcd.Endpoint;
+import java.util.Collection;
 
 /** Chooses the endpoint for a call. */
 interface EndpointChoice {

@@ -1,9 +1,9 @@
 package dev.quorate.adapter.etcd.grpc;
 
-import dev.quorate.adapter.etcd.RetiredMembers;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.RetiredMembers;
 
 /** Creates clients that use gRPC. */
 public final class GrpcClients implements EtcdClientFactory {
@@ -15,7 +15,11 @@ public final class GrpcClients implements EtcdClientFactory {
 
     @Override
     public EtcdClient connect(EtcdSettings settings) {
-        return new GrpcClient(settings, EndpointChoice.ANY); }
+        return new GrpcClient(settings, EndpointChoice.ANY);
+    }
 
-@Override public EtcdClient connect(EtcdSettings settings, RetiredMembers retired) { return new GrpcClient(settings, new SameCluster(retired)); }
+    @Override
+    public EtcdClient connect(EtcdSettings settings, RetiredMembers retired) {
+        return new GrpcClient(settings, new SameCluster(retired));
+    }
 }

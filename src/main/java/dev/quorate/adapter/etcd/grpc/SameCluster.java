@@ -1,24 +1,24 @@
 package dev.quorate.adapter.etcd.grpc;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
 import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.quorate.base.failure.OperatorException;
-import java.util.Optional;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.etcd.RetiredMembers;
-import io.etcd.jetcd.api.DeleteRangeResponse;
-import io.grpc.MethodDescriptor.MethodType;
 import dev.quorate.adapter.etcd.grpc.proto.ClusterGrpc;
 import dev.quorate.adapter.etcd.grpc.proto.MemberListRequest;
 import dev.quorate.adapter.etcd.grpc.proto.MemberListResponse;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import io.etcd.jetcd.api.DeleteRangeResponse;
+import io.grpc.MethodDescriptor.MethodType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a session from mixing the answers of two clusters, and from using one that a recovery has replaced. An endpoint is asked for
@@ -27,7 +27,8 @@ import dev.quorate.adapter.etcd.grpc.proto.MemberListResponse;
  * <p>A retired member can be read if it is the only endpoint: that is how its writes are saved.
  */
 final class SameCluster implements EndpointChoice {
-    private static final Rpc<MemberListRequest, MemberListResponse> LIST = Rpc.read(ClusterGrpc.getMemberListMethod()).local();
+    private static final Rpc<MemberListRequest, MemberListResponse> LIST =
+            Rpc.read(ClusterGrpc.getMemberListMethod()).local();
     private static final ResponseHeader UNKNOWN = new ResponseHeader(0, 0, 0, 0);
 
     /** How long the IDs of an endpoint are used without asking again. No member is replaced faster. */
@@ -50,7 +51,9 @@ final class SameCluster implements EndpointChoice {
             return channel;
         }
         List<Endpoint> left = new ArrayList<>(calls.endpoints());
-        for (Optional<Failure> refusal = refusal(calls, rpc, channel); refusal.isPresent(); refusal = refusal(calls, rpc, channel)) {
+        for (Optional<Failure> refusal = refusal(calls, rpc, channel);
+                refusal.isPresent();
+                refusal = refusal(calls, rpc, channel)) {
             left.removeIf(channel.endpoint()::equals);
             channel = another(calls, left, avoided, refusal.get());
         }
@@ -70,7 +73,9 @@ final class SameCluster implements EndpointChoice {
         Sender before = last;
         boolean several = calls.endpoints().size() > 1;
         // The answers of a stream do not pass through here.
-        boolean changes = before == null ? rpc.method().getType() != MethodType.UNARY : !before.endpoint().equals(channel.endpoint());
+        boolean changes = before == null
+                ? rpc.method().getType() != MethodType.UNARY
+                : !before.endpoint().equals(channel.endpoint());
         if (!(several && changes) && !retired.mayAnswer()) {
             return Optional.empty();
         }
@@ -94,11 +99,15 @@ final class SameCluster implements EndpointChoice {
     /** Whether both are of one cluster, or the earlier one's has been replaced by the other's. */
     private boolean follows(Calls calls, Sender before, Sender now) throws InterruptedException {
         long id = now.header().clusterId();
-        if (before.header().clusterId() == id || retired.refusal(before.endpoint(), before.header()).isPresent()) {
+        if (before.header().clusterId() == id
+                || retired.refusal(before.endpoint(), before.header()).isPresent()) {
             return true;
         }
         try {
-            return sender(calls, calls.channels().connect(List.of(before.endpoint()), List.of())).header().clusterId() == id;
+            return sender(calls, calls.channels().connect(List.of(before.endpoint()), List.of()))
+                            .header()
+                            .clusterId()
+                    == id;
         } catch (OperatorException | CallFailedException _) {
             return false;
         }
@@ -107,7 +116,10 @@ final class SameCluster implements EndpointChoice {
     private static Failure otherCluster(Sender before, Sender now) {
         return new Failure(
                 "%s belongs to cluster %x, but this session has used cluster %x, which does not answer now; nothing was sent"
-                        .formatted(now.endpoint(), now.header().clusterId(), before.header().clusterId()),
+                        .formatted(
+                                now.endpoint(),
+                                now.header().clusterId(),
+                                before.header().clusterId()),
                 "run recover; to use the other cluster, name only its endpoints with --endpoints",
                 ExitCode.BAD_CONNECTION);
     }
@@ -125,7 +137,9 @@ final class SameCluster implements EndpointChoice {
     private static ResponseHeader header(Calls calls, ReadyChannel channel, boolean mayLogIn)
             throws CallFailedException, InterruptedException {
         try {
-            return Responses.header(calls.attempt(LIST, MemberListRequest.getDefaultInstance(), channel, calls.deadline()).getHeader());
+            return Responses.header(
+                    calls.attempt(LIST, MemberListRequest.getDefaultInstance(), channel, calls.deadline())
+                            .getHeader());
         } catch (CallFailedException e) {
             if (mayLogIn && calls.authentication().renewable(e)) {
                 return header(calls, channel, false);

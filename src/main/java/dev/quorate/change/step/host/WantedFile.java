@@ -7,7 +7,6 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -75,10 +74,14 @@ public record WantedFile(Host host, RenderedFile wanted, boolean joined, Content
     }
 
     /** A member that has joined gets the state {@code existing}: if it is started empty, it must not create a cluster. */
-private String content() { return joined ? asJoined(wanted.content()) : wanted.content(); }
+    private String content() {
+        return joined ? asJoined(wanted.content()) : wanted.content();
+    }
 
-/** {@code text} with the state {@code existing}. */
-public static String asJoined(String text) { return STATE.matcher(text).replaceAll("$1existing"); }
+    /** {@code text} with the state {@code existing}. */
+    public static String asJoined(String text) {
+        return STATE.matcher(text).replaceAll("$1existing");
+    }
 
     /**
      * Does not write the content again if only the access is wrong, because the modification time shows when the content

@@ -1,14 +1,14 @@
 package dev.quorate.change.step.member;
 
-import java.util.ArrayList;
-import dev.quorate.kernel.plan.InformedStep;
-import java.util.List;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
-import java.nio.file.Path;
-import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.change.node.StartGuard;
+import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ServiceSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Gives a member that has joined its {@link StartGuard}. */
@@ -39,8 +39,12 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
     /** Only the files of units and of processes of this machine can be changed without a restart. */
     @Override
     protected StartGuard.Presence find() throws InterruptedException {
-        boolean editable = !adopted && (node.hasUnit() || layout.spec().service().manager() == ServiceSpec.PROCESSES.manager());
-        List<Path> files = Stream.of(node.configuration().file(), layout.spec().service().file()).distinct().toList();
+        boolean editable =
+                !adopted && (node.hasUnit() || layout.spec().service().manager() == ServiceSpec.PROCESSES.manager());
+        List<Path> files = Stream.of(
+                        node.configuration().file(), layout.spec().service().file())
+                .distinct()
+                .toList();
         return new StartGuard(node).find(editable ? files : List.of());
     }
 

@@ -5,7 +5,6 @@ import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
-import java.util.List;
 
 /**
  * Answers whether a member may stop, leave or join. A voter counts if it is {@link MemberState#healthy}; one that cannot be
@@ -65,8 +64,11 @@ public final class QuorumPolicy {
     /** The members that stay need a quorum, and so does the cluster now: it has to agree to the removal. */
     public static Decision mayLeave(ClusterState state, long id) {
         Quorum now = state.votes();
-Quorum after = state.members().stream().filter(each -> each.member().id() == id && each.votes()).findFirst()
-.map(leaving -> leaving.healthy() ? now.afterRemovingHealthy() : now.afterRemovingUnhealthy()).orElse(now);
+        Quorum after = state.members().stream()
+                .filter(each -> each.member().id() == id && each.votes())
+                .findFirst()
+                .map(leaving -> leaving.healthy() ? now.afterRemovingHealthy() : now.afterRemovingUnhealthy())
+                .orElse(now);
         if (after.present() && !state.quorum()) {
             return new Decision(false, now, "to remove it");
         }

@@ -1,10 +1,10 @@
 package dev.quorate.change.step.member;
 
-import java.util.List;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.StartGuard;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
+import java.util.List;
 
 /** Removes the drop-in of a {@link StartGuard} from a host that no longer has a member. */
 public record RemoveStartGuard(Node node) implements Step {

@@ -1,19 +1,17 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.change.identity.RecordCopies;
-import dev.quorate.change.node.StartGuard;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.identity.RecordCopies;
 import dev.quorate.change.node.LogReason;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.node.StartGuard;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepState;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,8 +21,6 @@ import java.util.Optional;
 public final class StartMember extends InformedStep<StartMember.Found> {
 
     static final String TITLE = "start member";
-
-    
 
     private final Node node;
     private final Optional<RunningCluster> cluster;
@@ -59,9 +55,14 @@ public final class StartMember extends InformedStep<StartMember.Found> {
     }
 
     /** Paused members go first: they are among those that a stopped one is compared with. */
-@Override public int turn() throws InterruptedException {
-if (node.joined() && cluster.isPresent()) { return node.state() == State.PAUSED ? -1 : 0; }
-foresee(); return super.turn(); }
+    @Override
+    public int turn() throws InterruptedException {
+        if (node.joined() && cluster.isPresent()) {
+            return node.state() == State.PAUSED ? -1 : 0;
+        }
+        foresee();
+        return super.turn();
+    }
 
     @Override
     protected Found find() throws InterruptedException {
@@ -85,13 +86,16 @@ foresee(); return super.turn(); }
             return withoutLog;
         }
         Optional<StepState.Blocked> leftOut = leftOut();
-return leftOut.isPresent() ? leftOut : new StoppedData(node, cluster.get()).refusal();
-}
+        return leftOut.isPresent() ? leftOut : new StoppedData(node, cluster.get()).refusal();
+    }
 
-/** A fenced host has the record of the recovery, which the console of another operator may not know of. */
-private Optional<StepState.Blocked> leftOut() throws InterruptedException {
-return RecordCopies.on(node).filter(record -> record.leavesOut(node)).map(_ -> new StepState.Blocked(
-   node.name() + " was left out of a recovery, and has data of the old cluster", "run recover to see how to add it again"));
+    /** A fenced host has the record of the recovery, which the console of another operator may not know of. */
+    private Optional<StepState.Blocked> leftOut() throws InterruptedException {
+        return RecordCopies.on(node)
+                .filter(record -> record.leavesOut(node))
+                .map(_ -> new StepState.Blocked(
+                        node.name() + " was left out of a recovery, and has data of the old cluster",
+                        "run recover to see how to add it again"));
     }
 
     /**
@@ -137,7 +141,7 @@ return RecordCopies.on(node).filter(record -> record.leavesOut(node)).map(_ -> n
             return;
         }
         new StartGuard(node).allowStart();
-services.start(node.service());
+        services.start(node.service());
         started = true;
     }
 }

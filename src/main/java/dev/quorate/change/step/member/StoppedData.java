@@ -1,21 +1,21 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.session.health.ClusterProbe;
-import dev.quorate.session.health.ClusterState;
-import dev.quorate.format.datadir.DataDirectory;
-import java.time.Duration;
-import dev.quorate.session.EndpointQuery;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.session.health.MemberState;
-import dev.quorate.change.node.Node;
-import dev.quorate.base.failure.OperatorException;
-import java.util.Optional;
-import dev.quorate.session.health.ProbeResult;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.Node;
 import dev.quorate.change.node.RunningCluster;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.ProbeResult;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Compares the data of a stopped member with its running cluster. If it has a higher revision, the others have lost their data and
@@ -31,10 +31,15 @@ record StoppedData(Node node, RunningCluster cluster) {
                 return Optional.empty();
             }
             return switch (ClusterProbe.look(client, RunningCluster.LONGEST_LOOK)) {
-                case ClusterState state -> isLedWithoutIt(state) && isAhead(client)
-                        ? Optional.of(ahead()) : Optional.empty();
-                case ProbeResult.Nothing nothing -> isMajority(EndpointQuery.slowButListening(client, nothing.replies()).size(), client)
-                        ? Optional.of(undecided()) : Optional.empty();
+                case ClusterState state ->
+                    isLedWithoutIt(state) && isAhead(client) ? Optional.of(ahead()) : Optional.empty();
+                case ProbeResult.Nothing nothing ->
+                    isMajority(
+                                    EndpointQuery.slowButListening(client, nothing.replies())
+                                            .size(),
+                                    client)
+                            ? Optional.of(undecided())
+                            : Optional.empty();
             };
         }
     }
@@ -54,7 +59,9 @@ record StoppedData(Node node, RunningCluster cluster) {
     private boolean isLedWithoutIt(ClusterState state) {
         return state.quorum()
                 && state.leader().filter(MemberState::healthy).isPresent()
-                && state.members().stream().anyMatch(member -> node.isCalled(member.name()) && member.status().isEmpty());
+                && state.members().stream()
+                        .anyMatch(member ->
+                                node.isCalled(member.name()) && member.status().isEmpty());
     }
 
     /** False if either side cannot be read: that must not keep a member down. */
@@ -78,7 +85,8 @@ record StoppedData(Node node, RunningCluster cluster) {
 
     private StepState.Blocked undecided() {
         return new StepState.Blocked(
-                "a majority of the members runs but does not answer, so their data cannot be compared with that of " + node.name(),
+                "a majority of the members runs but does not answer, so their data cannot be compared with that of "
+                        + node.name(),
                 "run it again when they answer, or stop them first");
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.change.node.StartGuard;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.PresentFile;
@@ -9,6 +8,7 @@ import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.ServiceUnit;
+import dev.quorate.change.node.StartGuard;
 import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.WantedFile;
 import dev.quorate.kernel.plan.Change;
@@ -147,7 +147,9 @@ public final class WriteUnit extends InformedStep<Optional<PresentFile>> {
     }
 
     private List<String> warnings(List<String> additions) {
-        return additions.stream().filter(path -> !StartGuard.isDropIn(path)).map(path -> path + " changes " + unit.name()
+        return additions.stream()
+                .filter(path -> !StartGuard.isDropIn(path))
+                .map(path -> path + " changes " + unit.name()
                         + ", which is not in the cluster file: to keep the change, set it in the cluster file;"
                         + " then delete this file")
                 .toList();

@@ -96,7 +96,7 @@ public final class ClusterCommands implements CommandGroup {
                         .details(ClusterHelp.RESTART)
                         .runs(this::restart),
                 guard(),
-command(choice, "down", "Removes a cluster, or one member, from its hosts", Effect.DESTROYS)
+                command(choice, "down", "Removes a cluster, or one member, from its hosts", Effect.DESTROYS)
                         .example("cluster down prod")
                         .flags(MEMBER, PURGE, LAST)
                         .flags(PlanHash.APPROVE)
@@ -105,12 +105,14 @@ command(choice, "down", "Removes a cluster, or one member, from its hosts", Effe
     }
 
     private CommandSpec guard() {
-return command(choice, "guard", "Prevents members from starting without their data", Effect.DISRUPTS)
-.example("cluster guard prod").flags(PlanHash.APPROVE).details(ClusterHelp.GUARD)
-.runs(line -> operations.get().run(line, choice.cluster(line), new GuardCluster()));
-}
+        return command(choice, "guard", "Prevents members from starting without their data", Effect.DISRUPTS)
+                .example("cluster guard prod")
+                .flags(PlanHash.APPROVE)
+                .details(ClusterHelp.GUARD)
+                .runs(line -> operations.get().run(line, choice.cluster(line), new GuardCluster()));
+    }
 
-/** A command {@code cluster WORD} that works on the hosts of a cluster. */
+    /** A command {@code cluster WORD} that works on the hosts of a cluster. */
     static CommandSpec.Builder command(ClusterChoice choice, String word, String summary, Effect effect) {
         return CommandSpec.named("cluster " + word, summary)
                 .group("Cluster")

@@ -76,7 +76,10 @@ record ClusterDown(
 
     /** They would be taken for those of the next cluster with this name. */
     private static Stage deleteRecords(OperationContext cluster) {
-        List<Path> records = Stream.of(cluster.home().schedule(), cluster.home().recovery(), cluster.home().identity())
+        List<Path> records = Stream.of(
+                        cluster.home().schedule(),
+                        cluster.home().recovery(),
+                        cluster.home().identity())
                 .filter(Files::exists)
                 .toList();
         return Stage.oneByOne(

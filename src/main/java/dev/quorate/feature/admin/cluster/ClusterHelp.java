@@ -82,7 +82,7 @@ final class ClusterHelp {
         only the drop-in and the record.\
         """;
 
-static final String DOWN = """
+    static final String DOWN = """
         Shows the plan and asks for the name of the cluster or member, then stops the members and removes their \
         units, programs, files and the user that 'cluster up' created. The data is moved aside to a directory that \
         the plan shows and only root can read; --purge deletes it instead. A single member first leaves the \

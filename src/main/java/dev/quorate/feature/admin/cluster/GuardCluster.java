@@ -1,17 +1,17 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.change.home.KnownCluster;
-import java.util.List;
-import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.change.operation.OperationContext;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
 
 /** Does for an existing cluster what {@code cluster up} does last for a new one, and nothing else. */
 record GuardCluster() implements ClusterOperation {

@@ -32,7 +32,7 @@ record HostFileComparison(Set<String> members) implements ClusterOperation {
                 stages.writeUnits(),
                 stages.configureFirewalls(),
                 stages.writeProfiles(),
-stages.preventEmptyStart());
+                stages.preventEmptyStart());
     }
 
     @Override

@@ -27,7 +27,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Gathers what {@code status} shows. This usually takes no longer than the dial timeout, and never longer than the dial
@@ -67,6 +70,29 @@ public final class ClusterStatus {
     /** A warning about the connection, if there is one. */
     Optional<String> warning() {
         return sessions.current().warning();
+    }
+
+    /** A note for each endpoint of the session that does not answer and that no member has, such as that of a removed one. */
+    List<String> nonMembers(ClusterState state) throws InterruptedException {
+        EtcdClient client = connections.client();
+        Set<String> known = state.members().stream()
+                .flatMap(member -> Stream.concat(
+                        member.endpoint().stream(),
+                        member.member().clientUrls().stream().map(Endpoint::new)))
+                .map(Endpoint::authority)
+                .collect(Collectors.toSet());
+        List<Endpoint> others = client.endpoints().stream()
+                .filter(endpoint -> !known.contains(endpoint.authority()))
+                .toList();
+        if (others.isEmpty() || state.behindProxy() || state.split().isPresent()) {
+            return List.of();
+        }
+        Duration deadline = timeForDetails(sessions.current().etcd().timeouts(), Duration.ZERO);
+        return EndpointQuery.ask(others, deadline, client.maintenance()::status).stream()
+                .filter(reply -> reply.value().isEmpty())
+                .map(reply -> "warning: the endpoint %s does not answer, and no member advertises it"
+                        .formatted(reply.endpoint().authority()))
+                .toList();
     }
 
     StatusReport look() throws InterruptedException {

@@ -5,6 +5,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.View;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberState;
@@ -95,7 +96,7 @@ record MembersReport(
 
     @Override
     public void requireQuorum() {
-        if (state.split().isPresent()) {
+        if (diagnosis.condition() == ClusterCondition.SPLIT) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "the endpoints belong to different clusters",

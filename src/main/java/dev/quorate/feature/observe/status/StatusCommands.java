@@ -5,7 +5,9 @@ import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,22 +43,26 @@ public final class StatusCommands implements CommandGroup {
     }
 
     private void show(Invocation line) throws InterruptedException {
+        Instant asked = records.clock().instant();
         StatusReport report = status.look();
         line.print(report.view(line));
         status.warning().ifPresent(line::note);
         report.problems().forEach(line::note);
-        records.unfinishedRecovery().or(() -> fallenRevision(report)).ifPresent(line::note);
+        records.unfinishedRecovery().ifPresent(line::note);
+        if (report instanceof MembersReport found) {
+            status.nonMembers(found.state()).forEach(line::note);
+            records.retired(found.state())
+                    .or(() -> lostWrites(found.state(), asked))
+                    .ifPresent(line::note);
+        }
         report.requireQuorum();
     }
 
     /** Only the leader is sure to have applied all writes. */
-    private Optional<String> fallenRevision(StatusReport report) {
-        return report instanceof MembersReport found
-                ? found.state()
-                        .leader()
-                        .flatMap(MemberState::status)
-                        .flatMap(leader -> records.fallenRevision(
-                                leader.header().clusterId(), leader.header().revision()))
-                : Optional.empty();
+    private Optional<String> lostWrites(ClusterState state, Instant asked) {
+        return state.leader()
+                .flatMap(MemberState::status)
+                .filter(_ -> state.split().isEmpty())
+                .flatMap(leader -> records.lostWrites(leader.header(), asked));
     }
 }

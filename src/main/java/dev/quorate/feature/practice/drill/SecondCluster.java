@@ -3,6 +3,8 @@ package dev.quorate.feature.practice.drill;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.StartGuard;
+import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.nodeconfig.Setting;
@@ -39,6 +41,9 @@ record SecondCluster() implements Disaster {
         Node node = member.node();
         node.host().files().makeDirectory(node.data(), node.access(FileAccess.PRIVATE_DIRECTORY));
         node.host().files().write(new HiddenData(node).label(), new byte[0], node.access(FileAccess.PRIVATE));
+        if (node.hasUnit()) {
+            new StartGuard(node).remove();
+        }
         String alone = new MemberUrls(member.spec().withMembers(List.of(member.member()))).initialCluster();
         ReplacedFile.configure(member, Map.of(Setting.INITIAL_CLUSTER, alone));
     }
@@ -51,7 +56,9 @@ record SecondCluster() implements Disaster {
                                 member -> stop(member.node(), drill.record().mark())),
                         drill.onVictims(
                                 member -> ReplacedFile.configuration(member).restore(drill))),
-                DISKS.undo(drill));
+                DISKS.undo(drill),
+                List.of(drill.onVictims(member -> new PreventEmptyStart(member, false))
+                        .onlyIf(!drill.cluster().home().isAdopted())));
     }
 
     /** Its data is kept, because clients may have written to it. */

@@ -57,7 +57,15 @@ final class Assessor {
     /** In a split cluster, the member list may be that of the side that is given up. */
     static MemberCondition conditionInSplit(ClusterEvidence evidence, MemberEvidence member) {
         List<List<Identity>> sides = new Assessor(evidence).sides();
-        if (sides.stream().skip(1).anyMatch(side -> names(side).contains(member.name()))) {
+        List<String> old = new OldCluster(evidence).names();
+        if (!old.isEmpty()) {
+            sides = List.of(sides.stream()
+                    .flatMap(List::stream)
+                    .filter(each -> !old.contains(each.member()))
+                    .toList());
+        }
+        if (old.contains(member.name())
+                || sides.stream().skip(1).anyMatch(side -> names(side).contains(member.name()))) {
             return MemberCondition.FOREIGN;
         }
         return sides.getFirst().stream()
@@ -68,7 +76,10 @@ final class Assessor {
     }
 
     private Assessment assess() {
-        return split().or(this::lockedOut)
+        return new OldCluster(evidence)
+                .assess()
+                .or(this::split)
+                .or(this::lockedOut)
                 .or(this::expired)
                 .or(this::rejected)
                 .or(this::serving)

@@ -2,10 +2,15 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.change.home.JoinedMembers;
 import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.identity.ClusterRecord;
+import dev.quorate.change.identity.RecordCopies;
+import dev.quorate.change.journal.LearnedRecord;
 import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.OperationContext;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -16,12 +21,18 @@ import java.util.stream.Collectors;
  * @param since when it got its present data; the revision of an older snapshot cannot be compared with its own
  * @param outsiders members of the cluster file that have not joined, or that a recovery has left out
  * @param moved members that have another address in the cluster file than they last ran with
+ * @param record the newest here or on the hosts
  */
-record ClusterHistory(Instant since, Set<String> outsiders, Set<String> moved) {
+record ClusterHistory(Instant since, Set<String> outsiders, Set<String> moved, Optional<ClusterRecord> record) {
 
-    static final ClusterHistory NONE = new ClusterHistory(Instant.MIN, Set.of(), Set.of());
+    static final ClusterHistory NONE = new ClusterHistory(Instant.MIN, Set.of(), Set.of(), Optional.empty());
 
-    static ClusterHistory of(KnownCluster cluster, List<NodeLayout> layouts) {
+    /** A home that has the cluster's file learns what other operators have recorded on the hosts that answer. */
+    static ClusterHistory of(AssessedCluster assessed, List<NodeLayout> layouts, List<NodeLayout> answering)
+            throws InterruptedException {
+        KnownCluster cluster = assessed.known().orElseThrow();
+        Optional<ClusterRecord> record = LearnedRecord.newest(cluster, OperationContext.nodes(answering));
+        record.filter(_ -> assessed.unknown().isEmpty()).ifPresent(found -> LearnedRecord.keep(cluster, found));
         JoinedMembers joined = JoinedMembers.of(cluster.home());
         return new ClusterHistory(
                 RevisionRecord.of(cluster.home()).map(RevisionRecord::time).orElse(Instant.MIN),
@@ -30,7 +41,14 @@ record ClusterHistory(Instant since, Set<String> outsiders, Set<String> moved) {
                         layouts,
                         layout -> layout.move()
                                 .filter(move -> !move.formerHosts().isEmpty())
-                                .isPresent()));
+                                .isPresent()),
+                record);
+    }
+
+    /** The revision on record on the hosts, if it is that of the cluster {@code id}. */
+    Optional<RevisionRecord> revisionOnHosts(long id) {
+        return record.filter(found -> found.clusterId() == id)
+                .map(found -> new RevisionRecord(RecordCopies.PATTERN, found.since(), found.revision()));
     }
 
     private static Set<String> names(List<NodeLayout> layouts, Predicate<NodeLayout> wanted) {

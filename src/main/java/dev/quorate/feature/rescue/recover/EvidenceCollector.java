@@ -154,7 +154,7 @@ final class EvidenceCollector {
                         endpoints,
                         all,
                         UnfinishedRecovery.of(cluster, answering, clock),
-                        ClusterHistory.of(cluster, layouts));
+                        ClusterHistory.of(assessed, layouts, answering));
             }
         }
     }
@@ -250,8 +250,11 @@ final class EvidenceCollector {
                         .map(data -> data.clusterId())
                         .filter(id -> id != 0)
                         .findFirst());
-        Optional<RevisionRecord> highest =
-                endpoints.state().flatMap(state -> highest(assessed, state, endpoints.asked()));
+        Optional<RevisionRecord> highest = endpoints
+                .state()
+                .flatMap(state -> assessed.unknown().isPresent()
+                        ? history.revisionOnHosts(state.clusterId())
+                        : highest(assessed, state, endpoints.asked()));
         return new ClusterEvidence(
                 assessed.name(),
                 assessed.scope(),
@@ -283,7 +286,6 @@ final class EvidenceCollector {
 
     private Optional<RevisionRecord> highest(AssessedCluster assessed, ClusterState state, Instant asked) {
         return assessed.known()
-                .filter(_ -> assessed.unknown().isEmpty())
                 .flatMap(known -> RevisionRecord.of(known.home()))
                 .map(record -> record.highest(sizes.of(state.clusterId()), asked));
     }

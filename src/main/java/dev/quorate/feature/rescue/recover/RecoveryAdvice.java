@@ -54,7 +54,7 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
         String state = "no data was replaced yet";
         return found.evidence().tooFewRun() && recovery.age().compareTo(RECENT) < 0
                 ? first(state, "continues it: " + LOSS, found.advice())
-                : last(state + "; to give it up, delete " + recovery.file(), "only if you still want it: " + LOSS);
+                : last(state + "; to give it up, run " + abort(), "only if you still want it: " + LOSS);
     }
 
     /** The usual advice is left out while nothing serves: it would start members of two clusters, or use the old data. */
@@ -67,7 +67,11 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
             return last(state, "only if you still want it: " + LOSS);
         }
         if (recovery.silent().isEmpty()) {
-            return first(state, "continues it: " + LOSS, List.of());
+            return first(
+                    state,
+                    "continues it: " + LOSS,
+                    List.of(new Advice(
+                            abort(), "gives it up, and puts the old data back unless a majority has the new")));
         }
         String without = RebuildAdvice.without(recovery.silent());
         return with(
@@ -90,7 +94,7 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
     private Assessment inPlace() {
         return found.condition() == ClusterCondition.HEALTHY
                 ? last(
-                        "all members serve; to give it up, delete " + recovery.file(),
+                        "all members serve; to give it up, run " + abort(),
                         "completes it, if it had made one member the only one")
                 : first(
                         "not all members may have joined again",
@@ -116,8 +120,8 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
     private Assessment obsolete() {
         return with(
                 found.condition(),
-                "it cannot be continued: it is too old, or its snapshot, the members or their data have changed; to remove this note, delete "
-                        + recovery.file(),
+                "it cannot be continued: it is too old, or its snapshot, the members or their data have changed; to give it up, run "
+                        + abort(),
                 found.advice().stream());
     }
 
@@ -144,6 +148,10 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
                 "",
                 "to continue the recovery, make the hosts of " + String.join(", ", recovery.silent())
                         + " reachable, then run recover again");
+    }
+
+    private String abort() {
+        return "recover abort" + found.evidence().scope();
     }
 
     private String line() {

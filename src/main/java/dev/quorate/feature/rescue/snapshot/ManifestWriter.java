@@ -20,6 +20,7 @@ import dev.quorate.session.Sessions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -56,13 +57,16 @@ public final class ManifestWriter {
     }
 
     /** @param note receives a message if the manifest cannot be written; the snapshot is complete all the same.
-     *     Also if the snapshot has far less than the cluster had */
+     *     Also if its member has less than the cluster had */
     void write(Path file, Saved saved, Consumer<String> note) throws InterruptedException {
-        SnapshotManifest manifest = manifest(file, saved);
-        if (!manifest.clusterId().isEmpty()) {
-            records.fallenRevision(Long.parseUnsignedLong(manifest.clusterId(), 16), manifest.revision())
-                    .ifPresent(note);
-        }
+        Instant asked = clock.instant();
+        Optional<EndpointStatus> status = status(saved);
+        SnapshotManifest manifest = manifest(file, saved, status);
+        status.map(EndpointStatus::header)
+                .flatMap(header -> records.retired(saved.endpoint(), header)
+                        .map(why -> "warning: " + why)
+                        .or(() -> records.lostWrites(header, asked)))
+                .ifPresent(note);
         try {
             AtomicFile.write(SnapshotFolder.manifest(file), manifest.json());
         } catch (IOException e) {
@@ -70,9 +74,8 @@ public final class ManifestWriter {
         }
     }
 
-    private SnapshotManifest manifest(Path file, Saved saved) throws InterruptedException {
+    private SnapshotManifest manifest(Path file, Saved saved, Optional<EndpointStatus> status) {
         Facts facts = Facts.of(new SnapshotFile(file));
-        Optional<EndpointStatus> status = status(saved);
         String member = status.map(answer ->
                         name(facts.cluster().members(), answer.header().memberId()))
                 .orElse("");

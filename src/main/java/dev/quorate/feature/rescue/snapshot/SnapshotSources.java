@@ -5,7 +5,8 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
-import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.etcd.MemberList;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.session.EndpointQuery;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,7 +56,7 @@ final class SnapshotSources {
         for (Reply<EndpointStatus> reply : replies) {
             reply.failure().ifPresent(failure -> note.accept("skipping " + reply.endpoint() + ": " + failure.what()));
         }
-        return SnapshotSource.ranked(consistent(sources(answers), note));
+        return SnapshotSource.ranked(consistent(sources(answers, note), note));
     }
 
     /** Leaves out members whose data differs from that of the majority. Without a majority, any snapshot is better than none. */
@@ -92,10 +94,24 @@ final class SnapshotSources {
         return replies.stream().filter(reply -> reply.value().isPresent()).toList();
     }
 
-    private List<SnapshotSource> sources(List<Reply<EndpointStatus>> answers) {
-        Map<Long, String> names = names();
+    /** Leaves out endpoints that are not members of the cluster that the session uses, unless none is. */
+    private List<SnapshotSource> sources(List<Reply<EndpointStatus>> answers, Consumer<String> note) {
+        Optional<MemberList> list = members();
+        Map<Long, String> names = new HashMap<>();
+        list.ifPresent(found -> found.members().forEach(member -> names.put(member.id(), member.name())));
+        List<Reply<EndpointStatus>> strangers = answers.stream()
+                .filter(reply -> list.filter(
+                                found -> isStranger(reply.value().orElseThrow().header(), found))
+                        .isPresent())
+                .toList();
+        boolean skips = strangers.size() < answers.size();
+        strangers.stream()
+                .filter(_ -> skips)
+                .forEach(reply -> note.accept(
+                        "warning: skipping " + reply.endpoint() + ": it is not a member of this cluster; run recover"));
         Set<Long> alarmed = alarmed();
         return answers.stream()
+                .filter(reply -> !skips || !strangers.contains(reply))
                 .flatMap(reply -> reply.value().stream().map(status -> {
                     long id = status.header().memberId();
                     return new SnapshotSource(
@@ -104,17 +120,19 @@ final class SnapshotSources {
                 .toList();
     }
 
-    /** The member names by ID. Errors are ignored, because a snapshot is needed most when something is wrong. */
-    private Map<Long, String> names() {
-        Map<Long, String> names = new HashMap<>();
+    private static boolean isStranger(ResponseHeader header, MemberList list) {
+        return header.clusterId() != list.header().clusterId()
+                || list.members().stream().noneMatch(member -> member.id() == header.memberId());
+    }
+
+    /** Errors are ignored, because a snapshot is needed most when something is wrong. */
+    private Optional<MemberList> members() {
         try {
-            for (Member member : client.membership().list(false).members()) {
-                names.put(member.id(), member.name());
-            }
+            return Optional.of(client.membership().list(false));
         } catch (OperatorException e) {
             requireNoInterruption(e);
+            return Optional.empty();
         }
-        return names;
     }
 
     private Set<Long> alarmed() {

@@ -70,7 +70,8 @@ final class HealthChecksIT {
                     settings.endpoints(),
                     channels,
                     new TokenAuthentication(Optional.empty()),
-                    settings, EndpointChoice.ANY);
+                    settings,
+                    EndpointChoice.ANY);
             long member = calls.call(CallFailures.STATUS, StatusRequest.getDefaultInstance())
                     .getHeader()
                     .getMemberId();

@@ -138,7 +138,7 @@ final class BrokenCluster {
     }
 
     BrokenCluster createdAt(Instant time) {
-        return recorded(new ClusterHistory(time, Set.of(), Set.of()));
+        return recorded(new ClusterHistory(time, Set.of(), Set.of(), Optional.empty()));
     }
 
     BrokenCluster recorded(ClusterHistory record) {

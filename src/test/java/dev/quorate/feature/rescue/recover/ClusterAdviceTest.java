@@ -6,6 +6,7 @@ import dev.quorate.session.health.Advice;
 import dev.quorate.session.health.ClusterCondition;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +46,7 @@ class ClusterAdviceTest {
 
     @Test
     void keepsTheRescuedClusterWhenTheOldMajorityComesBack() {
-        var leftOut = new ClusterHistory(Instant.MIN, Set.of("etcd2", "etcd3"), Set.of());
+        var leftOut = new ClusterHistory(Instant.MIN, Set.of("etcd2", "etcd3"), Set.of(), Optional.empty());
 
         for (BrokenCluster split :
                 List.of(afterRescue(1_000_000_100), afterRescue(2000).recorded(leftOut))) {
@@ -70,7 +71,7 @@ class ClusterAdviceTest {
                 .stopped(2, 8)
                 .stopped(2, 9)
                 .stopped(2, 8)
-                .recorded(new ClusterHistory(Instant.MIN, Set.of(), Set.of(members)))
+                .recorded(new ClusterHistory(Instant.MIN, Set.of(), Set.of(members), Optional.empty()))
                 .assessment()
                 .advice()
                 .getFirst()

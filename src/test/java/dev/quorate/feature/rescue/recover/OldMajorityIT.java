@@ -4,10 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.quorate.Program;
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.change.home.JoinedMembers;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.etcd.IndependentClient;
+import dev.quorate.testing.etcd.Shell;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +35,7 @@ class OldMajorityIT {
         try (LocalCluster cluster = LocalCluster.of(home, 3)) {
             cluster.up();
             run("cluster up lab --yes; put kept 1");
+            Shell.run(home, List.of("cp", "-a", "clusters/lab/journal", "journal-before"));
             for (String member : List.of("etcd1", "etcd2", "etcd3")) {
                 cluster.host(member).services().kill("etcd");
             }
@@ -41,13 +53,57 @@ class OldMajorityIT {
                 assertThat(result.status()).as(command).isEqualTo(1);
             }
             assertThat(run("recover").output()).contains("etcd1, serves", "etcd2, data of another cluster");
-            follow("(snapshot save) stray-\\w+\\.db(.*)", "$1 " + home.resolve("stray.db") + "$2");
+            assertSessionsUseOnlyTheRescuedCluster(cluster);
+            assertAnotherOperatorLearnsOfTheRecovery(cluster);
+            follow("do: (recover fence.*)", "$1 --yes");
+            try (Stream<Path> saved = Files.list(home.resolve("clusters/lab/stray"))) {
+                assertThat(run("snapshot diff "
+                                        + saved.filter(file -> file.toString().endsWith(".db"))
+                                                .findFirst()
+                                                .orElseThrow())
+                                .output())
+                        .contains("stray-key", "rescued");
+            }
             follow("do: (.*)", "$1 --yes");
             follow("do: (.*)", "$1 --yes");
 
             assertThat(run("recover").output()).contains("lab: healthy");
-            assertThat(cluster.missing(List.of("kept", "rescued"))).isEmpty();
+            assertThat(cluster.missing(List.of("kept", "rescued", "later"))).isEmpty();
         }
+    }
+
+    private void assertSessionsUseOnlyTheRescuedCluster(LocalCluster cluster) throws Exception {
+        List<Endpoint> all = cluster.settings().endpoints();
+        EtcdSettings old = cluster.settings().withEndpoints(all.subList(1, 3));
+        try (EtcdClient client = new GrpcClients().connect(old)) {
+            await().atMost(Duration.ofSeconds(60))
+                    .ignoreExceptions()
+                    .until(() -> client.keys().put(PutRequest.of(Bytes.of("stray-key"), Bytes.of("1"))) != null);
+        }
+        String oldFirst = " --context lab --endpoints %s,%s,%s".formatted(all.get(1), all.get(2), all.get(0));
+
+        assertThat(run("put later 1" + oldFirst + "; get rescued --keys-only" + oldFirst)
+                        .output())
+                .contains("OK", "rescued");
+        assertThat(run("put refused 1 --context lab --endpoints " + all.get(1)).error())
+                .anyMatch(line -> line.contains("belongs to the old cluster"));
+        assertThat(run("status --context lab --endpoints " + all.get(1)).status())
+                .isOne();
+        assertThat(run("get stray-key --context lab --endpoints " + all.get(1)).output())
+                .contains("stray-key");
+        assertThat(IndependentClient.missing(old, List.of("later", "refused"))).containsExactly("later", "refused");
+        assertThat(run("snapshot save " + home.resolve("saved.db")).error())
+                .anyMatch(line -> line.contains("saving a snapshot from etcd1"));
+    }
+
+    /** With the records from before the recovery, as in a copy of the cluster's folder. */
+    private void assertAnotherOperatorLearnsOfTheRecovery(LocalCluster cluster) {
+        Shell.run(home, List.of("sh", "-c", "rm -r clusters/lab/journal && mv journal-before clusters/lab/journal"));
+
+        Program.Result up = run("cluster up lab --dry-run");
+        assertThat(up.output() + up.error()).contains("has left out etcd2");
+        assertThat(run("recover").output()).contains("do: recover fence");
+        assertThat(JoinedMembers.of(cluster.known().home()).names()).containsExactly("etcd1");
     }
 
     private void follow(String advice, String line) {

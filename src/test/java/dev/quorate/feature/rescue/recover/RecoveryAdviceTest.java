@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.feature.rescue.recover.plan.RecoveryPhase;
 import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
 import dev.quorate.session.health.Advice;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -81,8 +80,7 @@ class RecoveryAdviceTest {
     }
 
     private List<String> commands(BrokenCluster cluster, RecoveryPhase phase, String... silent) {
-        var recovery = new UnfinishedRecovery(
-                "recover restore /a.db", age, phase, List.of(silent), holder, Path.of("recovery"));
+        var recovery = new UnfinishedRecovery("recover restore /a.db", age, phase, List.of(silent), holder);
         return new RecoveryAdvice(cluster.assessment(), recovery)
                 .assess().advice().stream().map(Advice::command).toList();
     }

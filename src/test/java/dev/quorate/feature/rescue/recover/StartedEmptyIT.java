@@ -76,7 +76,7 @@ class StartedEmptyIT {
         for (Node node : nodes) {
             node.host().services().kill(node.service());
             node.host().files().delete(node.data());
-cluster.allowEmptyStart(node.name());
+            cluster.allowEmptyStart(node.name());
         }
         for (Node node : nodes) {
             node.host().services().start(node.service());

@@ -18,9 +18,10 @@ final class DriftCheck implements DoctorCheck {
             String member = outcome.step().target();
             if (outcome.failure().isPresent()) {
                 findings.warning(member, outcome.failure().get().failure().what(), "cluster drift");
-            } else if (outcome.before() instanceof StepState.Needed needed && outcome.step() instanceof PreventEmptyStart) {
-findings.warning(member, needed.why() + ", and create an empty cluster", "cluster guard");
-} else if (outcome.before() instanceof StepState.Needed needed) {
+            } else if (outcome.before() instanceof StepState.Needed needed
+                    && outcome.step() instanceof PreventEmptyStart) {
+                findings.warning(member, needed.why() + ", and create an empty cluster", "cluster guard");
+            } else if (outcome.before() instanceof StepState.Needed needed) {
                 Severity severity = outcome.step().exposesSecrets() ? Severity.BLOCKER : Severity.WARNING;
                 findings.add(new Finding(
                         severity,

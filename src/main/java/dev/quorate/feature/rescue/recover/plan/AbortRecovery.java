@@ -1,33 +1,33 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import java.util.ArrayList;
-import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.session.health.ClusterProbe;
-import dev.quorate.model.spec.ClusterSpec;
-import dev.quorate.session.health.ClusterState;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.kernel.command.Invocation;
-import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
-import java.util.List;
+import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
-import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.change.operation.OperationContext;
-import dev.quorate.base.failure.OperatorException;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.kernel.plan.PlanReport;
-import dev.quorate.session.health.ProbeResult;
-import dev.quorate.adapter.etcd.Quorum;
-import dev.quorate.change.stages.RecordCluster;
-import dev.quorate.change.journal.RevisionRecord;
-import dev.quorate.kernel.guard.Risk;
 import dev.quorate.change.node.RunningCluster;
-import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.stages.RecordCluster;
+import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.ProbeResult;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +41,8 @@ final class AbortRecovery implements ClusterOperation {
     private enum Outcome {
         UNTOUCHED("no data was replaced; members that it has stopped are still stopped"),
         PUT_BACK("all members have their old data again; those that it has stopped are still stopped"),
-        NEW_DATA("a majority has the new data and keeps it, because it may have taken writes; the old data stays moved aside"),
+        NEW_DATA(
+                "a majority has the new data and keeps it, because it may have taken writes; the old data stays moved aside"),
         LEFT("each member keeps the data that it has now; old data stays moved aside");
 
         private final String text;
@@ -57,10 +58,13 @@ final class AbortRecovery implements ClusterOperation {
 
     /** @throws OperatorException if no recovery is on record */
     AbortRecovery(KnownCluster cluster) {
-        this.record = RecoveryRecord.read(cluster.home()).orElseThrow(() -> OperatorException.of(
-                ExitCode.INVALID_INPUT,
-                "no unfinished recovery of %s is on record on this machine".formatted(cluster.spec().name()),
-                "run 'recover %s' to see what is wrong".formatted(cluster.spec().name())));
+        this.record = RecoveryRecord.read(cluster.home())
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "no unfinished recovery of %s is on record on this machine"
+                                .formatted(cluster.spec().name()),
+                        "run 'recover %s' to see what is wrong"
+                                .formatted(cluster.spec().name())));
     }
 
     @Override
@@ -75,7 +79,9 @@ final class AbortRecovery implements ClusterOperation {
 
     @Override
     public List<NodeSpec> hosts(ClusterSpec spec) {
-        return spec.members().stream().filter(member -> !record.request().without().contains(member.name())).toList();
+        return spec.members().stream()
+                .filter(member -> !record.request().without().contains(member.name()))
+                .toList();
     }
 
     @Override
@@ -123,7 +129,8 @@ final class AbortRecovery implements ClusterOperation {
 
     /** Then it may have been repaired in another way since. */
     private static boolean serves(OperationContext context) throws InterruptedException {
-        if (Node.states(OperationContext.nodes(context.reached())).stream().noneMatch(ServiceStatus.State.RUNNING::equals)) {
+        if (Node.states(OperationContext.nodes(context.reached())).stream()
+                .noneMatch(ServiceStatus.State.RUNNING::equals)) {
             return false;
         }
         try (EtcdClient client = context.etcd(context.reached()).connect()) {
@@ -134,34 +141,52 @@ final class AbortRecovery implements ClusterOperation {
 
     @Override
     public List<Stage> plan(OperationContext context) {
-        List<StagedData> staged = context.reached().stream().map(member -> new StagedData(member.node(), record.mark())).toList();
+        List<StagedData> staged = context.reached().stream()
+                .map(member -> new StagedData(member.node(), record.mark()))
+                .toList();
         return Stage.sequence(
                 List.of(Stage.parallel(staged, PutBackData::new).onlyIf(outcome == Outcome.PUT_BACK)),
                 outcome == Outcome.NEW_DATA ? recordNewCluster(context) : List.of(),
                 List.of(
                         Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, true)),
-                        Stage.oneByOne(journals(context), file -> new KeepRecord(context.tools().here(), "delete record", file, Optional.empty()))));
+                        Stage.oneByOne(
+                                journals(context),
+                                file -> new KeepRecord(
+                                        context.tools().here(), "delete record", file, Optional.empty()))));
     }
 
     /** Once its files are deleted, the hosts no longer show that they have the new data, so the record says it first. */
     private List<Stage> recordNewCluster(OperationContext context) {
         RecoveryRequest request = record.request();
-        var recovery = new Recovery(PlanOptions.NONE, request.bump(), record.token(), request.without(), context.tools().clock());
+        var recovery = new Recovery(
+                PlanOptions.NONE,
+                request.bump(),
+                record.token(),
+                request.without(),
+                context.tools().clock());
         return List.of(
-                Stage.of(context.remember(hosts(context.spec()).stream().map(NodeSpec::name).toList())),
+                Stage.of(context.remember(
+                        hosts(context.spec()).stream().map(NodeSpec::name).toList())),
                 Stage.of(new RecordCluster(context, replaced, recovery.leftOut(context))),
                 Stage.of(record.afterVerification().keep("record new cluster", context)));
     }
 
     private List<Path> journals(OperationContext context) {
         return Stream.concat(
-                record.request().inPlace().flatMap(context.spec()::member).map(survivor -> RejoinMembers.journal(context.home(), survivor)).stream(),
-                Stream.of(RecoveryRecord.file(context.home()))).toList();
+                        record
+                                .request()
+                                .inPlace()
+                                .flatMap(context.spec()::member)
+                                .map(survivor -> RejoinMembers.journal(context.home(), survivor))
+                                .stream(),
+                        Stream.of(RecoveryRecord.file(context.home())))
+                .toList();
     }
 
     @Override
     public Risk risk(PlanReport preview) {
-        return new Risk.Disruption("'%s' is given up. Afterwards %s".formatted(record.request().line(), outcome.text));
+        return new Risk.Disruption(
+                "'%s' is given up. Afterwards %s".formatted(record.request().line(), outcome.text));
     }
 
     @Override

@@ -1,21 +1,21 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.identity.ClusterRecord;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.change.stages.FenceMember;
-import java.util.function.Function;
-import dev.quorate.kernel.command.Invocation;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.journal.LearnedRecord;
-import java.util.List;
-import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.change.operation.OperationContext;
 import dev.quorate.base.failure.OperatorException;
-import java.util.Optional;
-import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.identity.ClusterRecord;
+import dev.quorate.change.journal.LearnedRecord;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.FenceMember;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Ends the split between a recovered cluster and the members that it left out, and saves what only they have. */
 final class FenceCluster implements ClusterOperation {
@@ -49,8 +49,10 @@ final class FenceCluster implements ClusterOperation {
         if (record.filter(found -> !found.leftOut().isEmpty()).isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    "no member of %s is on record as left out by a recovery".formatted(context.spec().name()),
-                    "run 'recover %s' to see what is wrong".formatted(context.spec().name()));
+                    "no member of %s is on record as left out by a recovery"
+                            .formatted(context.spec().name()),
+                    "run 'recover %s' to see what is wrong"
+                            .formatted(context.spec().name()));
         }
     }
 
@@ -61,13 +63,17 @@ final class FenceCluster implements ClusterOperation {
                 .toList();
         return List.of(
                 Stage.parallel(fences, Function.identity()),
-                Stage.of(new SaveStrayData(context.spec().name(), fences, context.home().directory().resolve("stray"))),
+                Stage.of(new SaveStrayData(
+                        context.spec().name(),
+                        fences,
+                        context.home().directory().resolve("stray"))),
                 Stage.of(new CheckFenced(context.etcd(), fences)));
     }
 
     @Override
     public Risk risk(PlanReport preview) {
-        return new Risk.Disruption("the members of the old cluster stop, and clients that use only them fail; their data is kept");
+        return new Risk.Disruption(
+                "the members of the old cluster stop, and clients that use only them fail; their data is kept");
     }
 
     @Override
@@ -75,6 +81,7 @@ final class FenceCluster implements ClusterOperation {
         LearnedRecord.keep(cluster, record.orElseThrow());
         record.orElseThrow().outsiders().stream()
                 .filter(name -> cluster.spec().member(name).isPresent())
-                .forEach(name -> line.note("'member replace %s %s' adds it again".formatted(name, cluster.spec().name())));
+                .forEach(name -> line.note("'member replace %s %s' adds it again"
+                        .formatted(name, cluster.spec().name())));
     }
 }

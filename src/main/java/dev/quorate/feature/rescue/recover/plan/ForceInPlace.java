@@ -1,6 +1,5 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
@@ -8,6 +7,7 @@ import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.host.CheckBinaries;
 import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.change.step.member.StopMember;
@@ -67,7 +67,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                                 .toList()))),
                 Stage.of(recovery.recordInPlace(context, survivor.name()).keep("record recovery", context)),
                 Stage.parallel(nodes, StopMember::regardlessOfQuorum),
-Stage.of(new RecordCluster(context, List.of(member), List.of())),
+                Stage.of(new RecordCluster(context, List.of(member), List.of())),
                 Stage.of(new ForceMember(
                         member.node(), context.timestamp(), context.tools().patience())),
                 Stage.of(context.remember(List.of(survivor.name()))),

@@ -52,11 +52,15 @@ final class ForceNewCluster implements RecoveryOperation {
         return recovery;
     }
 
-    @Override public void survey(OperationContext context) throws InterruptedException { recovery.survey(context, subject(from), Optional.empty(), from); }
+    @Override
+    public void survey(OperationContext context) throws InterruptedException {
+        recovery.survey(context, subject(from), Optional.empty(), from);
+    }
 
-@Override public List<Stage> plan(OperationContext context) {
-RecoveryRecord record = recovery.record();
-RestoreStages stages = new RestoreStages(context, recovery);
+    @Override
+    public List<Stage> plan(OperationContext context) {
+        RecoveryRecord record = recovery.record();
+        RestoreStages stages = new RestoreStages(context, recovery);
         Path file = context.home().directory().resolve("snapshots").resolve("survivor-" + record.mark() + ".db");
         int voters = voters(context.home(), context.spec());
         SurvivorChoice choice =

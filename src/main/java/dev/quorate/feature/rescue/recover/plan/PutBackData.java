@@ -1,11 +1,11 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.nio.file.Path;
+import dev.quorate.change.step.member.StopMember;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
-import dev.quorate.change.step.member.StopMember;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Undoes {@link ReplaceData}, however far that had got. */
 record PutBackData(StagedData data) implements Step {

@@ -1,13 +1,13 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.home.AppliedFile;
-import dev.quorate.change.identity.LeftOutMember;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.AppliedFile;
 import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.identity.LeftOutMember;
 import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.change.node.HostNeeds.Room;
 import dev.quorate.change.node.NodeLayout;
@@ -30,7 +30,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,9 +48,9 @@ final class Recovery {
     private final Clock clock;
     private Optional<Instant> begun = Optional.empty();
     private Optional<RecoveryRecord> record = Optional.empty();
-private Optional<RevisionBump> revision = Optional.empty();
+    private Optional<RevisionBump> revision = Optional.empty();
     private List<String> warnings = List.of();
-private Optional<String> splitWarning = Optional.empty();
+    private Optional<String> splitWarning = Optional.empty();
     /** Of the interrupted recovery that this one continues. */
     private Optional<RecoveryPhase> continued = Optional.empty();
 
@@ -95,7 +94,8 @@ private Optional<String> splitWarning = Optional.empty();
     }
 
     /** Finds an interrupted recovery of the same {@code subject}, and the highest revision. */
-void survey(OperationContext context, String subject, Optional<Path> snapshot, Optional<String> from) throws InterruptedException {
+    void survey(OperationContext context, String subject, Optional<Path> snapshot, Optional<String> from)
+            throws InterruptedException {
         RecoveryRecord fresh = fresh(
                 context.spec(),
                 subject,
@@ -103,10 +103,13 @@ void survey(OperationContext context, String subject, Optional<Path> snapshot, O
                 new RecoveryRequest(snapshot, from, Optional.empty(), bump, without),
                 RevisionBump.highestIn(context));
         RecoveryRecord found = RecoveryRecord.of(context.home(), fresh);
-        continued = found.equals(fresh) ? Optional.empty() : Optional.of(RecoveryPhase.of(found, OperationContext.nodes(context.reached()))).filter(phase -> phase != RecoveryPhase.OBSOLETE);
-RecoveryRecord used = continues() ? found : fresh;
-record = Optional.of(used);
-surveyLeftOut(context);
+        continued = found.equals(fresh)
+                ? Optional.empty()
+                : Optional.of(RecoveryPhase.of(found, OperationContext.nodes(context.reached())))
+                        .filter(phase -> phase != RecoveryPhase.OBSOLETE);
+        RecoveryRecord used = continues() ? found : fresh;
+        record = Optional.of(used);
+        surveyLeftOut(context);
         revision = Optional.of(
                 new RevisionBump(bump, used.highest(), context.spec().etcd().version()));
         warnings = Stream.of(
@@ -114,20 +117,27 @@ surveyLeftOut(context);
                         ClientAdvice.aboutV2Keys(OperationContext.nodes(context.reached())))
                 .flatMap(Optional::stream)
                 .toList();
-        }
+    }
 
-/** Finds out whether the hosts that take no part are enough for a quorum of their own. */
-void surveyLeftOut(OperationContext context) {
-List<String> names = leftOut(context).stream().map(LeftOutMember::name).toList();
-splitWarning = Optional.of("if the hosts of %s come back, they form the old cluster again and take writes, unless they were fenced: keep them off, or run 'recover fence %s' when they answer"
-   .formatted(String.join(", ", names), context.spec().name())).filter(_ -> names.size() >= Quorum.majorityOf(context.all().size()));
-}
+    /** Finds out whether the hosts that take no part are enough for a quorum of their own. */
+    void surveyLeftOut(OperationContext context) {
+        List<String> names = leftOut(context).stream().map(LeftOutMember::name).toList();
+        splitWarning = Optional.of(
+                        "if the hosts of %s come back, they form the old cluster again and take writes, unless they were fenced: keep them off, or run 'recover fence %s' when they answer"
+                                .formatted(
+                                        String.join(", ", names), context.spec().name()))
+                .filter(_ -> names.size() >= Quorum.majorityOf(context.all().size()));
+    }
 
-/** The record of the interrupted recovery that the last {@link #survey} has found, or a new one. */
-RecoveryRecord record() { return record.orElseThrow(); }
+    /** The record of the interrupted recovery that the last {@link #survey} has found, or a new one. */
+    RecoveryRecord record() {
+        return record.orElseThrow();
+    }
 
     /** What else the recovery of the last {@link #survey} costs. */
-    List<String> warnings() { return Stream.concat(warnings.stream(), splitWarning.stream()).toList(); }
+    List<String> warnings() {
+        return Stream.concat(warnings.stream(), splitWarning.stream()).toList();
+    }
 
     /** The record of a recovery on the original data of {@code survivor}. It only tells {@code recover} which line continues it. */
     RecoveryRecord recordInPlace(OperationContext context, String survivor) {
@@ -135,8 +145,6 @@ RecoveryRecord record() { return record.orElseThrow(); }
         return RecoveryRecord.of(
                 context.home(), fresh(context.spec(), request.line(), context.timestamp(), request, 0));
     }
-
-    
 
     /** Whether an interrupted recovery of the same {@code subject} is on record. Only the hosts tell whether it can be continued. */
     boolean isOnRecord(KnownCluster cluster, String subject) {
@@ -187,20 +195,33 @@ RecoveryRecord record() { return record.orElseThrow(); }
     }
 
     private List<NodeLayout> leavingHosts(OperationContext context) {
-return context.all().stream().filter(layout -> without.contains(layout.member().name()) || hasOtherHost(layout)).toList();
-}
+        return context.all().stream()
+                .filter(layout -> without.contains(layout.member().name()) || hasOtherHost(layout))
+                .toList();
+    }
 
-/** The members of the old cluster whose hosts take no part. */
-List<LeftOutMember> leftOut(OperationContext context) {
-return leavingHosts(context).stream().flatMap(layout -> atOldHosts(context, List.of(layout)).settings().endpoints().stream().limit(1)
-  .map(endpoint -> LeftOutMember.of(layout.member().name(), hasOtherHost(layout) ? formerAddress(context, layout) : layout.member().address(), endpoint))).toList();
-}
+    /** The members of the old cluster whose hosts take no part. */
+    List<LeftOutMember> leftOut(OperationContext context) {
+        return leavingHosts(context).stream()
+                .flatMap(layout -> atOldHosts(context, List.of(layout)).settings().endpoints().stream()
+                        .limit(1)
+                        .map(endpoint -> LeftOutMember.of(
+                                layout.member().name(),
+                                hasOtherHost(layout)
+                                        ? formerAddress(context, layout)
+                                        : layout.member().address(),
+                                endpoint)))
+                .toList();
+    }
 
-private static String formerAddress(OperationContext context, NodeLayout layout) {
-return AppliedFile.of(context.cluster()).flatMap(applied -> applied.member(layout.node().formerName())).orElse(layout.member()).address();
-}
+    private static String formerAddress(OperationContext context, NodeLayout layout) {
+        return AppliedFile.of(context.cluster())
+                .flatMap(applied -> applied.member(layout.node().formerName()))
+                .orElse(layout.member())
+                .address();
+    }
 
-/** Not at the new hosts, where the members of an interrupted recovery may serve. */
+    /** Not at the new hosts, where the members of an interrupted recovery may serve. */
     private static RunningCluster atOldHosts(OperationContext context, List<NodeLayout> members) {
         List<Endpoint> endpoints = members.stream()
                 .flatMap(member -> hasOtherHost(member)
@@ -264,8 +285,8 @@ return AppliedFile.of(context.cluster()).flatMap(applied -> applied.member(layou
                 .map(name -> "%1$s is left out: 'member replace %1$s %2$s' adds it again, with --host on another host"
                         .formatted(name, cluster.spec().name()))
                 .forEach(line::note);
-splitWarning.ifPresent(warning -> line.note("warning: " + warning));
-}
+        splitWarning.ifPresent(warning -> line.note("warning: " + warning));
+    }
 
     private String outcome(KnownCluster cluster, VerifiedSnapshot data) {
         return "%s, with the data up to revision %d of the old cluster; later writes are lost"

@@ -1,15 +1,15 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
-import dev.quorate.change.home.KnownCluster;
-import java.util.List;
-import dev.quorate.change.view.PlanHash;
-import dev.quorate.feature.SharedServices;
 import dev.quorate.session.passphrase.SudoFlags;
+import java.util.List;
 
 /** {@code recover fence} and {@code recover abort}. */
 final class RecoveryEndCommands implements CommandGroup {
@@ -42,7 +42,9 @@ final class RecoveryEndCommands implements CommandGroup {
                 command(FenceCluster.NAME, "Stops the members that a recovery left out, and saves their data")
                         .details(FENCE)
                         .runs(line -> shared.operations().run(line, choice.cluster(line), new FenceCluster())),
-                command(AbortRecovery.NAME, "Gives up an unfinished recovery").details(ABORT).runs(this::abort));
+                command(AbortRecovery.NAME, "Gives up an unfinished recovery")
+                        .details(ABORT)
+                        .runs(this::abort));
     }
 
     private CommandSpec.Builder command(String words, String summary) {

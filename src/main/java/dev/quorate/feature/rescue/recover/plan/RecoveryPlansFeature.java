@@ -14,7 +14,7 @@ public record RecoveryPlansFeature(SharedServices shared, SnapshotTaker snapshot
         return List.of(
                 new RebuildCommands(shared.memberChanges(snapshots)),
                 new RecoveryCommands(shared),
-new RecoveryEndCommands(shared),
+                new RecoveryEndCommands(shared),
                 new CertificateRecoveryCommands(shared));
     }
 }

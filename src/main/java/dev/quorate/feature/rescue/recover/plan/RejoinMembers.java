@@ -1,7 +1,5 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.stages.FenceMember;
-import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.home.JoinedMembers;
@@ -9,6 +7,8 @@ import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.stages.FenceMember;
+import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.kernel.command.Invocation;
@@ -71,16 +71,20 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
         return recovery.members(spec);
     }
 
-    @Override public void survey(OperationContext context) { recovery.surveyLeftOut(context); }
+    @Override
+    public void survey(OperationContext context) {
+        recovery.surveyLeftOut(context);
+    }
 
-@Override public List<Stage> plan(OperationContext context) {
+    @Override
+    public List<Stage> plan(OperationContext context) {
         return Stage.sequence(
                 List.of(
                         Stage.parallel(context.current(), member -> new StartMember(member.node(), context.etcd())),
                         Stage.of(context.awaitHealthy()),
-Stage.of(new RecordCluster(context, context.current(), recovery.leftOut(context)))),
+                        Stage.of(new RecordCluster(context, context.current(), recovery.leftOut(context)))),
                 new ClusterUp(recovery.options()).plan(context),
-List.of(FenceMember.all(context, recovery.leftOut(context))));
+                List.of(FenceMember.all(context, recovery.leftOut(context))));
     }
 
     @Override

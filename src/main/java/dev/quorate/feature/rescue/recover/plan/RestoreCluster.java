@@ -48,11 +48,14 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
     }
 
     @Override
-    public void survey(OperationContext context) throws InterruptedException { requireReadableBy(context.spec().etcd().version());
-recovery.survey(context, subject(), Optional.of(snapshot.file().toAbsolutePath()), Optional.empty()); }
+    public void survey(OperationContext context) throws InterruptedException {
+        requireReadableBy(context.spec().etcd().version());
+        recovery.survey(context, subject(), Optional.of(snapshot.file().toAbsolutePath()), Optional.empty());
+    }
 
-@Override public List<Stage> plan(OperationContext context) {
-RestoreStages stages = new RestoreStages(context, recovery);
+    @Override
+    public List<Stage> plan(OperationContext context) {
+        RestoreStages stages = new RestoreStages(context, recovery);
         boolean beginsAgain = recovery.isOnRecord(cluster, subject()) && !recovery.continues();
         Stage checkRoom =
                 Stage.parallel(context.reached(), member -> recovery.check(member, Set.of(), snapshot.size()));

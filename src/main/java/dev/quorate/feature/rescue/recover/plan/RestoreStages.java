@@ -1,14 +1,13 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.stages.FenceMember;
 import dev.quorate.change.identity.LeftOutMember;
-import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterStages;
+import dev.quorate.change.stages.FenceMember;
 import dev.quorate.change.stages.HostPreparation;
+import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
@@ -31,12 +30,12 @@ final class RestoreStages {
     private final ClusterStages stages;
     private final List<Node> nodes;
     private final List<StagedData> staged;
-private final List<LeftOutMember> leftOut;
+    private final List<LeftOutMember> leftOut;
 
     /** @param given the cluster as it is on record */
     RestoreStages(OperationContext given, Recovery recovery) {
-this.record = recovery.record();
-this.leftOut = recovery.leftOut(given);
+        this.record = recovery.record();
+        this.leftOut = recovery.leftOut(given);
         this.cluster = new OperationContext(
                 given.cluster(),
                 founders(given),
@@ -88,7 +87,8 @@ this.leftOut = recovery.leftOut(given);
         return Stage.sequence(
                 List.of(Stage.of(record.keep("record recovery", cluster)), findClients(), stages.importAuthority()),
                 preparation.here(),
-                preparation.onHostsForRepair(), List.of(stages.preventEmptyStart()));
+                preparation.onHostsForRepair(),
+                List.of(stages.preventEmptyStart()));
     }
 
     private Stage findClients() {
@@ -111,7 +111,7 @@ this.leftOut = recovery.leftOut(given);
                 Stage.parallel(staged, data -> afterwards(StartMember.withNewData(data.node()), List.of(data))),
                 Stage.of(afterwards(cluster.awaitHealthy(), staged)),
                 stages.rememberMembers(),
-Stage.of(afterwards(new RecordCluster(cluster, cluster.reached(), leftOut), staged)),
+                Stage.of(afterwards(new RecordCluster(cluster, cluster.reached(), leftOut), staged)),
                 Stage.of(new VerifyNewCluster(cluster.etcd(), nodes)));
     }
 
@@ -119,7 +119,7 @@ Stage.of(afterwards(new RecordCluster(cluster, cluster.reached(), leftOut), stag
         return List.of(
                 Stage.of(record.afterVerification().keep("record new cluster", cluster)),
                 stages.installTools(),
-FenceMember.all(cluster, leftOut).map(step -> record.verified() ? step : afterwards(step, staged)),
+                FenceMember.all(cluster, leftOut).map(step -> record.verified() ? step : afterwards(step, staged)),
                 Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, record.verified())));
     }
 

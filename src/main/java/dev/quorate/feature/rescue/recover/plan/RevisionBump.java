@@ -1,10 +1,9 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.identity.ClusterRecord;
 import dev.quorate.change.identity.RecordCopies;
-import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.operation.OperationContext;
@@ -27,8 +26,14 @@ record RevisionBump(long amount, long highest, EtcdVersion version) {
         long highest =
                 RevisionRecord.of(context.home()).map(RevisionRecord::revision).orElse(0L);
         for (Node node : OperationContext.nodes(context.reached())) {
-            highest = Math.max(highest, revisionOf(node)); }
-highest = Math.max(highest, RecordCopies.read(context.home().identity(), OperationContext.nodes(context.reached())).newest().map(ClusterRecord::revision).orElse(0L));
+            highest = Math.max(highest, revisionOf(node));
+        }
+        highest = Math.max(
+                highest,
+                RecordCopies.read(context.home().identity(), OperationContext.nodes(context.reached()))
+                        .newest()
+                        .map(ClusterRecord::revision)
+                        .orElse(0L));
         return highest;
     }
 

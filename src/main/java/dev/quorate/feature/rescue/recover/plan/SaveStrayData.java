@@ -1,18 +1,18 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.change.stages.FenceMember;
-import java.nio.file.Files;
-import java.util.HashSet;
-import dev.quorate.kernel.plan.InformedStep;
-import java.util.List;
-import java.nio.file.Path;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.output.Quoting;
-import java.util.Set;
+import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Makes a snapshot of an old cluster from the fenced member that has most. They are stopped first, so that it has every write that
@@ -46,12 +46,16 @@ final class SaveStrayData extends InformedStep<List<Survivor>> {
         List<Survivor> all = new ArrayList<>();
         for (FenceMember fence : fences) {
             if (fence.wasReached()) {
-                fence.oldData().filter(DataDirectory::startable).ifPresent(data -> all.add(new Survivor(fence.node(), data)));
+                fence.oldData()
+                        .filter(DataDirectory::startable)
+                        .ifPresent(data -> all.add(new Survivor(fence.node(), data)));
             }
         }
         all.sort(Comparator.comparing(Survivor::data, DataDirectory.BEST_FIRST));
         Set<Long> clusters = new HashSet<>();
-        return all.stream().filter(member -> clusters.add(member.data().clusterId())).toList();
+        return all.stream()
+                .filter(member -> clusters.add(member.data().clusterId()))
+                .toList();
     }
 
     @Override
@@ -62,14 +66,18 @@ final class SaveStrayData extends InformedStep<List<Survivor>> {
             }
         }
         List<Path> files = found.stream().map(this::file).toList();
-        List<String> missing = files.stream().filter(file -> !Files.exists(file)).map(file -> "save " + file).toList();
+        List<String> missing = files.stream()
+                .filter(file -> !Files.exists(file))
+                .map(file -> "save " + file)
+                .toList();
         return missing.isEmpty()
                 ? StepState.done(files.stream().map(Path::toString).collect(Collectors.joining(", ")))
                 : StepState.needed("it may have writes that the recovered cluster lacks", missing);
     }
 
     private Path file(Survivor member) {
-        return directory.resolve("%x-%d.db".formatted(member.data().clusterId(), member.data().lastIndex()));
+        return directory.resolve(
+                "%x-%d.db".formatted(member.data().clusterId(), member.data().lastIndex()));
     }
 
     @Override
@@ -83,7 +91,8 @@ final class SaveStrayData extends InformedStep<List<Survivor>> {
     @Override
     public List<String> notes() {
         return saved.stream()
-                .map(file -> "to see what only the old cluster has: snapshot diff " + Quoting.of(file.toString()) + " --context " + cluster)
+                .map(file -> "to see what only the old cluster has: snapshot diff " + Quoting.of(file.toString())
+                        + " --context " + cluster)
                 .toList();
     }
 }

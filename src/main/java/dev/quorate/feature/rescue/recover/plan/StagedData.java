@@ -143,22 +143,26 @@ final class StagedData {
     }
 
     /** Undoes {@link #replace}. The member must be stopped. What it has in place of its old data is moved aside. */
-void putBack() throws InterruptedException {
-if (files().stat(receipt(PARKED)).isPresent()) {
-for (MemberStorage directory : directories()) { givenUp(directory).clearForSwap(); }
-}
-files().delete(receipt(RESTORED));
-files().delete(receipt(PARKED));
-replaced = false;
-for (MemberStorage directory : directories()) {
-givenUp(directory).swapIn(directory.parked());
-files().delete(directory.parked());
-}
-}
+    void putBack() throws InterruptedException {
+        if (files().stat(receipt(PARKED)).isPresent()) {
+            for (MemberStorage directory : directories()) {
+                givenUp(directory).clearForSwap();
+            }
+        }
+        files().delete(receipt(RESTORED));
+        files().delete(receipt(PARKED));
+        replaced = false;
+        for (MemberStorage directory : directories()) {
+            givenUp(directory).swapIn(directory.parked());
+            files().delete(directory.parked());
+        }
+    }
 
-private MemberStorage givenUp(MemberStorage directory) { return new MemberStorage(node, directory.path(), directory.kind(), mark + "-given-up"); }
+    private MemberStorage givenUp(MemberStorage directory) {
+        return new MemberStorage(node, directory.path(), directory.kind(), mark + "-given-up");
+    }
 
-/** Where the old data is, for directories that had any. */
+    /** Where the old data is, for directories that had any. */
     List<Path> parked() throws InterruptedException {
         List<Path> parked = new ArrayList<>();
         for (MemberStorage directory : directories()) {

@@ -8,7 +8,6 @@ import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.snapshot.VerifiedSnapshot;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,10 +24,10 @@ import java.util.Set;
  * @param phase according to the hosts that answer
  * @param silent its members whose hosts do not answer
  * @param holder the recovery that is running now, if any
- * @param file that records it
+ *
  */
 public record UnfinishedRecovery(
-        String line, Duration age, RecoveryPhase phase, List<String> silent, Optional<String> holder, Path file) {
+        String line, Duration age, RecoveryPhase phase, List<String> silent, Optional<String> holder) {
 
     /**
      * Changes nothing. Empty if no recovery is on record.
@@ -63,8 +62,7 @@ public record UnfinishedRecovery(
                 List.copyOf(silent),
                 ClusterLock.holder(cluster.home())
                         .filter(command ->
-                                command.startsWith(RestoreCluster.NAME) || command.startsWith(ForceNewCluster.NAME)),
-                cluster.home().recovery()));
+                                command.startsWith(RestoreCluster.NAME) || command.startsWith(ForceNewCluster.NAME))));
     }
 
     private static Optional<RecoveryPhase.OnHost> ask(Node node, RecoveryRecord record) throws InterruptedException {

@@ -1,0 +1,71 @@
+package dev.quorate.change.stages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.hosts.HostedCluster;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** systemd starts members that have no data, and members that a recovery has left out. */
+@Tag("hosts")
+@Timeout(600)
+class EmptyStartE2E {
+    private static final String AS_EARLIER_RELEASES =
+            "cd /etc/systemd/system && rm -r etcd.service.d /var/lib/quorate-* && cp -p /etc/etcd/etcd.conf.yml /tmp/c"
+                    + " && sed -i s/existing/new/ /etc/etcd/etcd.conf.yml && touch -r /tmp/c /etc/etcd/etcd.conf.yml && systemctl daemon-reload";
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void neitherFormsACluster() throws Exception {
+        try (HostedCluster cluster = HostedCluster.onFreshHosts(home, 3)) {
+            cluster.up(HostedCluster.etcd(EtcdBinaries.V3_5));
+            cluster.run("put kept 1");
+            guardsAClusterOfAnEarlierReleaseWithoutARestart(cluster);
+
+            on(cluster, "etcd2", "systemctl stop etcd && rm -r /var/lib/etcd/member; ! systemctl start etcd");
+            assertThat(on(cluster, "etcd2", "journalctl -u etcd -o cat -n 20"))
+                    .contains("not started: there is no write-ahead log in /var/lib/etcd/member/wal");
+            assertThat(on(cluster, "etcd2", "ls -A /var/lib/etcd")).isBlank();
+            cluster.run("member replace etcd2 --yes");
+            assertThat(cluster.run("cluster drift").output()).isEqualTo("no differences\n");
+
+            fencesTheHostsThatARecoveryLeavesOut(cluster);
+
+            cluster.run("cluster down --yes");
+            assertThat(on(cluster, "etcd1", "ls /etc/systemd/system /var/lib"))
+                    .doesNotContain("etcd.service", "quorate");
+        }
+    }
+
+    private static void guardsAClusterOfAnEarlierReleaseWithoutARestart(HostedCluster cluster) {
+        String process = on(cluster, "etcd2", AS_EARLIER_RELEASES + " && pgrep -x etcd");
+        assertThat(cluster.console().run("doctor", "--period", "1ms").output())
+                .contains("can start without its data", "cluster guard");
+
+        cluster.run("cluster guard --yes");
+
+        assertThat(cluster.run("cluster drift").output()).isEqualTo("no differences\n");
+        assertThat(on(cluster, "etcd2", "pgrep -x etcd")).isEqualTo(process);
+        assertThat(on(cluster, "etcd2", "cat /etc/etcd/etcd.conf.yml")).contains("initial-cluster-state: existing");
+    }
+
+    private static void fencesTheHostsThatARecoveryLeavesOut(HostedCluster cluster) {
+        cluster.hostNames().forEach(host -> on(cluster, host, "systemctl kill -s KILL etcd; systemctl stop etcd"));
+
+        cluster.run("recover force-new-cluster --without etcd2 --without etcd3 --yes");
+
+        assertThat(on(cluster, "etcd3", "systemctl is-enabled etcd; ls /var/lib/etcd"))
+                .contains("disabled", "member");
+        assertThat(cluster.run("get kept").output()).contains("kept");
+    }
+
+    private static String on(HostedCluster cluster, String host, String script) {
+        return cluster.hosts().run(host, "sh", "-c", script);
+    }
+}

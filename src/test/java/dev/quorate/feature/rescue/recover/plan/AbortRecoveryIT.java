@@ -1,0 +1,91 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.Program;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.change.step.member.StopMember;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.testing.LocalCluster;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restore is interrupted, and the operator gives the restore up. */
+@Timeout(300)
+class AbortRecoveryIT {
+    @TempDir
+    private Path home;
+
+    private LocalCluster cluster;
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void putsTheOldDataBackIfTheNewClusterCannotHaveServed() throws Exception {
+        RecoveryRecord record = interruptedAfter(StopMember.TITLE);
+        new StagedData(cluster.layout("etcd1").node(), record.mark()).replace();
+        assertThat(run("status; get kept").error())
+                .anyMatch(line -> line.contains("a recovery of this cluster is not complete"));
+        Program.Result up = run("cluster up lab --dry-run");
+        assertThat(up.output() + up.error()).contains("a recovery is not complete");
+
+        assertThat(run("recover abort --yes").error())
+                .anyMatch(line -> line.contains("all members have their old data again"));
+
+        assertThat(run("cluster up lab --yes; recover").output()).contains("lab: healthy");
+        assertThat(cluster.missing(List.of("kept", "later"))).isEmpty();
+        assertThat(run("recover abort --yes").error()).anyMatch(line -> line.contains("no unfinished recovery"));
+    }
+
+    @Tag("long")
+    @Test
+    void keepsTheNewDataOfAMajority() throws Exception {
+        interruptedAfter(ReplaceData.TITLE);
+
+        assertThat(run("recover abort --yes").error()).anyMatch(line -> line.contains("a majority has the new data"));
+
+        assertThat(run("cluster up lab --yes; recover").output()).contains("lab: healthy");
+        assertThat(cluster.missing(List.of("kept", "later"))).containsExactly("later");
+    }
+
+    private RecoveryRecord interruptedAfter(String stage) {
+        cluster = LocalCluster.of(home, 3);
+        cluster.up();
+        Path file = home.resolve("backup.db");
+        run("cluster up lab --yes; put kept 1; snapshot save " + file + "; put later 1");
+        var recovery = new Recovery(PlanOptions.NONE, 1000, "fresh", Set.of(), Clock.systemUTC());
+        var restore = new RestoreCluster(cluster.known(), VerifiedSnapshot.of(file), recovery);
+        PlanListener interruption = new PlanListener() {
+            @Override
+            public void stageFinished(Stage finished, List<StepOutcome> outcomes, Duration took) {
+                if (finished.title().equals(stage)) {
+                    throw new OperatorException(Failure.INTERRUPTION);
+                }
+            }
+        };
+        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), restore, interruption))
+                .isInstanceOf(OperatorException.class);
+        return RecoveryRecord.read(cluster.known().home()).orElseThrow();
+    }
+
+    private Program.Result run(String lines) {
+        return new Program(home).findingEtcd().run("-c", lines);
+    }
+}
