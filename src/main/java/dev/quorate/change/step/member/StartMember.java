@@ -86,7 +86,9 @@ public final class StartMember extends InformedStep<StartMember.Found> {
             return withoutLog;
         }
         Optional<StepState.Blocked> leftOut = leftOut();
-        return leftOut.isPresent() ? leftOut : new StoppedData(node, cluster.get()).refusal();
+        return leftOut.isPresent()
+                ? leftOut
+                : new StoppedData(node, cluster.get(), RunningCluster.LONGEST_LOOK).refusal();
     }
 
     /** A fenced host has the record of the recovery, which the console of another operator may not know of. */

@@ -20,8 +20,10 @@ import java.util.Optional;
 /**
  * Compares the data of a stopped member with its running cluster. If it has a higher revision, the others have lost their data and
  * started empty, and their leader could overwrite the only copy.
+ *
+ * @param deadline for the members to answer
  */
-record StoppedData(Node node, RunningCluster cluster) {
+record StoppedData(Node node, RunningCluster cluster, Duration deadline) {
     private static final Duration TO_ACCEPT = Duration.ofSeconds(2);
 
     /** Empty if the member may start. */
@@ -30,7 +32,7 @@ record StoppedData(Node node, RunningCluster cluster) {
             if (!mayHaveQuorum(client)) {
                 return Optional.empty();
             }
-            return switch (ClusterProbe.look(client, RunningCluster.LONGEST_LOOK)) {
+            return switch (ClusterProbe.look(client, deadline)) {
                 case ClusterState state ->
                     isLedWithoutIt(state) && isAhead(client) ? Optional.of(ahead()) : Optional.empty();
                 case ProbeResult.Nothing nothing ->

@@ -14,6 +14,7 @@ import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** The steps that stop, remove and start a member refuse by themselves, whatever plan they are in. */
@@ -68,6 +69,21 @@ class MemberGuardsTest {
                 .isEqualTo(StepState.blocked(
                         "without it there is no quorum: 1 of 2 voters would be healthy, and 2 are needed",
                         "repair the other members first, status shows them"));
+    }
+
+    @Test
+    void doesNotStartAMemberWhileAMajorityRunsThatCannotBeComparedWithIt() throws Exception {
+        FakeCluster slow = new FakeCluster("http://e1", "http://e2", "http://e3").frozen("http://e2");
+        assertThat(new StoppedData(node, LivingMembers.living(slow), Duration.ofMillis(100)).refusal())
+                .isEmpty();
+
+        slow.frozen("http://e3");
+
+        assertThat(new StoppedData(node, LivingMembers.living(slow), Duration.ofMillis(100)).refusal())
+                .get()
+                .extracting(StepState.Blocked::reason)
+                .asString()
+                .contains("cannot be compared");
     }
 
     @Test

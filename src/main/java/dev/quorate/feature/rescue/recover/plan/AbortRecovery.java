@@ -3,8 +3,6 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.remote.ServiceStatus;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.change.node.Node;
@@ -56,15 +54,8 @@ final class AbortRecovery implements ClusterOperation {
     private Outcome outcome = Outcome.LEFT;
     private List<NodeLayout> replaced = List.of();
 
-    /** @throws OperatorException if no recovery is on record */
-    AbortRecovery(KnownCluster cluster) {
-        this.record = RecoveryRecord.read(cluster.home())
-                .orElseThrow(() -> OperatorException.of(
-                        ExitCode.INVALID_INPUT,
-                        "no unfinished recovery of %s is on record on this machine"
-                                .formatted(cluster.spec().name()),
-                        "run 'recover %s' to see what is wrong"
-                                .formatted(cluster.spec().name())));
+    AbortRecovery(RecoveryRecord record) {
+        this.record = record;
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.identity.ClusterRecord;
 import dev.quorate.change.journal.LearnedRecord;
@@ -46,28 +44,23 @@ final class FenceCluster implements ClusterOperation {
     @Override
     public void survey(OperationContext context) throws InterruptedException {
         record = LearnedRecord.newest(context.cluster(), OperationContext.nodes(context.reached()));
-        if (record.filter(found -> !found.leftOut().isEmpty()).isEmpty()) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "no member of %s is on record as left out by a recovery"
-                            .formatted(context.spec().name()),
-                    "run 'recover %s' to see what is wrong"
-                            .formatted(context.spec().name()));
-        }
     }
 
     @Override
     public List<Stage> plan(OperationContext context) {
-        List<FenceMember> fences = record.orElseThrow().leftOut().stream()
+        List<FenceMember> fences = record.stream()
+                .flatMap(found -> found.leftOut().stream())
                 .map(member -> new FenceMember(context, member, () -> record))
                 .toList();
-        return List.of(
-                Stage.parallel(fences, Function.identity()),
-                Stage.of(new SaveStrayData(
-                        context.spec().name(),
-                        fences,
-                        context.home().directory().resolve("stray"))),
-                Stage.of(new CheckFenced(context.etcd(), fences)));
+        return fences.isEmpty()
+                ? List.of()
+                : List.of(
+                        Stage.parallel(fences, Function.identity()),
+                        Stage.of(new SaveStrayData(
+                                context.spec().name(),
+                                fences,
+                                context.home().directory().resolve("stray"))),
+                        Stage.of(new CheckFenced(context.etcd(), fences)));
     }
 
     @Override
@@ -78,6 +71,11 @@ final class FenceCluster implements ClusterOperation {
 
     @Override
     public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        if (record.filter(found -> !found.leftOut().isEmpty()).isEmpty()) {
+            line.note("no member of %s is on record as left out by a recovery"
+                    .formatted(cluster.spec().name()));
+            return;
+        }
         LearnedRecord.keep(cluster, record.orElseThrow());
         record.orElseThrow().outsiders().stream()
                 .filter(name -> cluster.spec().member(name).isPresent())

@@ -9,7 +9,9 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.session.passphrase.SudoFlags;
+import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 
 /** {@code recover fence} and {@code recover abort}. */
 final class RecoveryEndCommands implements CommandGroup {
@@ -60,6 +62,15 @@ final class RecoveryEndCommands implements CommandGroup {
 
     private void abort(Invocation line) throws Exception {
         KnownCluster cluster = choice.cluster(line);
-        shared.operations().run(line, cluster, new AbortRecovery(cluster));
+        Optional<RecoveryRecord> record = RecoveryRecord.read(cluster.home());
+        if (record.isPresent()) {
+            shared.operations().run(line, cluster, new AbortRecovery(record.get()));
+        } else if (Files.exists(cluster.home().recovery()) && !line.dryRun()) {
+            RecoveryRecord.delete(cluster.home());
+            line.note("the record of the recovery was damaged and is deleted; no data was moved");
+        } else {
+            line.note("no unfinished recovery of %s is on record on this machine"
+                    .formatted(cluster.spec().name()));
+        }
     }
 }

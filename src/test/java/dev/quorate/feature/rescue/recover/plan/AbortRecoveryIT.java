@@ -2,10 +2,14 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.quorate.Program;
+import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.MemberStorage;
+import dev.quorate.change.node.Node;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.snapshot.VerifiedSnapshot;
 import dev.quorate.change.step.member.StopMember;
@@ -13,11 +17,13 @@ import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.testing.LocalCluster;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +43,7 @@ class AbortRecoveryIT {
         cluster.close();
     }
 
+    @Tag("long")
     @Test
     void putsTheOldDataBackIfTheNewClusterCannotHaveServed() throws Exception {
         RecoveryRecord record = interruptedAfter(StopMember.TITLE);
@@ -54,6 +61,26 @@ class AbortRecoveryIT {
         assertThat(run("recover abort --yes").error()).anyMatch(line -> line.contains("no unfinished recovery"));
     }
 
+    @Test
+    void aRebootBetweenOldAndNewDataServesNoEmptyCluster() throws Exception {
+        RecoveryRecord record = interruptedAfter(StopMember.TITLE);
+        List<Node> nodes = Stream.of("etcd1", "etcd2", "etcd3")
+                .map(member -> cluster.layout(member).node())
+                .toList();
+        for (Node node : nodes) {
+            MemberStorage.of(node, record.mark()).getFirst().clearForSwap();
+        }
+
+        for (Node node : nodes) {
+            node.host().services().start(node.service());
+        }
+
+        await().atMost(Duration.ofSeconds(60)).until(() -> !Node.states(nodes).contains(ServiceStatus.State.RUNNING));
+        assertThat(run("recover abort --yes; cluster up lab --yes; recover").output())
+                .contains("lab: healthy");
+        assertThat(cluster.missing(List.of("kept", "later"))).isEmpty();
+    }
+
     @Tag("long")
     @Test
     void keepsTheNewDataOfAMajority() throws Exception {
@@ -65,11 +92,15 @@ class AbortRecoveryIT {
         assertThat(cluster.missing(List.of("kept", "later"))).containsExactly("later");
     }
 
-    private RecoveryRecord interruptedAfter(String stage) {
+    /** The cluster is one of an earlier release, whose members would start empty. */
+    private RecoveryRecord interruptedAfter(String stage) throws IOException {
         cluster = LocalCluster.of(home, 3);
         cluster.up();
         Path file = home.resolve("backup.db");
         run("cluster up lab --yes; put kept 1; snapshot save " + file + "; put later 1");
+        for (String member : List.of("etcd1", "etcd2", "etcd3")) {
+            cluster.allowEmptyStart(member);
+        }
         var recovery = new Recovery(PlanOptions.NONE, 1000, "fresh", Set.of(), Clock.systemUTC());
         var restore = new RestoreCluster(cluster.known(), VerifiedSnapshot.of(file), recovery);
         PlanListener interruption = new PlanListener() {

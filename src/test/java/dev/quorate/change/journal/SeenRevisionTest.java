@@ -1,0 +1,46 @@
+package dev.quorate.change.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.session.QuorateHome;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SeenRevisionTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void warnsOfAnyFallUntilTheRevisionHasCaughtUp() {
+        assertThat(compare("prod", 500)).isEmpty();
+
+        assertThat(compare("prod", 499)).get().asString().contains("the revision went back from 500 to 499");
+        assertThat(compare("prod", 499)).isPresent();
+        assertThat(compare("test", 499)).isEmpty();
+        assertThat(compare("prod", 500)).isEmpty();
+    }
+
+    @Test
+    void ignoresWhatWasSeenAfterTheQuestionOrBeforeARecovery() {
+        compare("prod", 500);
+
+        assertThat(seen("prod").compare(new ResponseHeader(1, 1, 499, 1), Instant.EPOCH))
+                .isEmpty();
+        RevisionRecord.write(seen("prod").cluster(), 0, Instant.now().plusSeconds(5));
+        assertThat(compare("prod", 3)).isEmpty();
+    }
+
+    private Optional<String> compare(String context, long revision) {
+        return seen(context).compare(new ResponseHeader(1, 1, revision, 1), Instant.MAX);
+    }
+
+    private SeenRevision seen(String context) {
+        QuorateHome home = new QuorateHome(directory);
+        return new SeenRevision(home, new ClusterHome(home.cluster(context)));
+    }
+}
