@@ -247,7 +247,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live' '2=:read write' '3=live' '4=live')
         ;;
     cluster)
-        words=(init list show lint import export adopt plan up drift restart down pause resume abort grow shrink migrate upgrade downgrade)
+        words=(init list show lint import export adopt plan up drift restart guard down pause resume abort grow shrink migrate upgrade downgrade)
         also=(quorum-table)
         ;;
     'cluster init')
@@ -291,6 +291,10 @@ _quorate_at() { # what may stand at a place among the command words
     'cluster restart')
         flags=(--file --sudo-password-file --sudo-password-env --member --allow-outage --soak --approve)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--soak=' '--approve=' '1=live')
+        ;;
+    'cluster guard')
+        flags=(--file --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     'cluster down')
         flags=(--file --sudo-password-file --sudo-password-env --member --purge --last --approve)
@@ -468,7 +472,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--approve=' '1=live')
         ;;
     recover)
-        words=(collect timeline member restore force-new-cluster auth certificates)
+        words=(collect timeline member restore force-new-cluster auth fence abort certificates)
         also=(assess)
         flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env)
         kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
@@ -496,6 +500,14 @@ _quorate_at() { # what may stand at a place among the command words
     'recover auth')
         flags=(--file --passphrase-file --passphrase-env --new-password-file --new-password-env --approve)
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--new-password-file=file' '--new-password-env=' '--approve=' '1=live')
+        ;;
+    'recover fence')
+        flags=(--file --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
+        ;;
+    'recover abort')
+        flags=(--file --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     'recover certificates')
         flags=(--file --new-ca --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)

@@ -250,11 +250,8 @@ final class EvidenceCollector {
                         .map(data -> data.clusterId())
                         .filter(id -> id != 0)
                         .findFirst());
-        Optional<RevisionRecord> highest = endpoints
-                .state()
-                .flatMap(state -> assessed.unknown().isPresent()
-                        ? history.revisionOnHosts(state.clusterId())
-                        : highest(assessed, state, endpoints.asked()));
+        Optional<RevisionRecord> highest =
+                endpoints.state().flatMap(state -> highest(assessed, state, endpoints.asked(), history));
         return new ClusterEvidence(
                 assessed.name(),
                 assessed.scope(),
@@ -284,7 +281,11 @@ final class EvidenceCollector {
                 recovery);
     }
 
-    private Optional<RevisionRecord> highest(AssessedCluster assessed, ClusterState state, Instant asked) {
+    private Optional<RevisionRecord> highest(
+            AssessedCluster assessed, ClusterState state, Instant asked, ClusterHistory history) {
+        if (assessed.unknown().isPresent()) {
+            return history.revisionOnHosts(state.clusterId());
+        }
         return assessed.known()
                 .flatMap(known -> RevisionRecord.of(known.home()))
                 .map(record -> record.highest(sizes.of(state.clusterId()), asked));

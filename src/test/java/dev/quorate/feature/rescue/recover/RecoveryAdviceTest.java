@@ -33,7 +33,7 @@ class RecoveryAdviceTest {
     @Test
     void neverStartsMembersWithOldAndNewDataTogether() {
         assertThat(commands(new BrokenCluster().foreign().stopped(2, 9).stopped(2, 9), RecoveryPhase.REPLACING))
-                .containsExactly(LINE);
+                .containsExactly(LINE, "recover abort prod");
         assertThat(commands(new BrokenCluster().foreign().stopped(2, 9).off(), RecoveryPhase.REPLACING, "etcd3"))
                 .containsExactly("", LINE + " --without etcd3");
     }

@@ -2,7 +2,6 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.stages.FenceMember;
 import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
@@ -91,8 +90,8 @@ final class SaveStrayData extends InformedStep<List<Survivor>> {
     @Override
     public List<String> notes() {
         return saved.stream()
-                .map(file -> "to see what only the old cluster has: snapshot diff " + Quoting.of(file.toString())
-                        + " --context " + cluster)
+                .map(file -> "its data is saved in " + file
+                        + "; 'snapshot diff' with that file shows what the recovered cluster lacks")
                 .toList();
     }
 }
