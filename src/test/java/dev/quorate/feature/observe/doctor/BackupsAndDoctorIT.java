@@ -126,7 +126,7 @@ class BackupsAndDoctorIT {
                 mount -t tmpfs -o size=1m small "$1"
                 ! systemctl start $0
                 umount "$1"
-                mkdir /etc/systemd/system/etcd.service.d
+                mkdir -p /etc/systemd/system/etcd.service.d
                 cd /etc/systemd/system/etcd.service.d
                 printf '[Service]\\nEnvironment="ETCD_FORCE_NEW_CLUSTER=true"\\n' >on.conf
                 printf '[Service]\\n# --force-new-cluster\\nEnvironment=ETCD_FORCE_NEW_CLUSTER=false\\n' >off.conf
@@ -138,7 +138,7 @@ class BackupsAndDoctorIT {
         Program.Result doctor = run("doctor", "--period=1ms");
 
         hosts.skew("etcd2", "0");
-        hosts.run("etcd1", "sh", "-c", "iptables -F OUTPUT; rm -r /etc/systemd/system/etcd.service.d");
+        hosts.run("etcd1", "sh", "-c", "iptables -F OUTPUT; rm /etc/systemd/system/etcd.service.d/o*.conf");
         assertThat(doctor.status()).isEqualTo(1);
         assertThat(doctor.output())
                 .contains(
