@@ -24,14 +24,32 @@ public record RecordWarnings(QuorateHome home, Sessions sessions, SizeLog sizes,
                 .map(_ -> "warning: a recovery of this cluster is not complete: run recover");
     }
 
-    /** Says so if the cluster had far more than {@code revision}, as before its members lost their data and started empty. */
-    public Optional<String> fallenRevision(long clusterId, long revision) {
+    /**
+     * Says so if a cluster that was built or adopted here had a higher revision than {@code header} has, as before its members lost their data.
+     *
+     * @param asked see {@link SeenRevision#above}
+     */
+    public Optional<String> fallenRevision(ResponseHeader header, Instant asked) {
         return cluster()
-                .flatMap(RevisionRecord::of)
-                .map(record -> record.highest(sizes.of(clusterId), clock.instant()))
-                .filter(earlier -> RevisionRecord.isFarLess(revision, earlier.revision()))
+                .flatMap(known -> RevisionRecord.of(known)
+                        .map(record -> new SeenRevision(known)
+                                .above(header, asked)
+                                .orElseGet(() -> record.highest(sizes.of(header.clusterId()), clock.instant()))))
+                .filter(earlier -> earlier.isLostAt(header.revision()))
                 .map(earlier -> "warning: the revision is %d, but was %d before, so data may be lost: run recover"
-                        .formatted(revision, earlier.revision()));
+                        .formatted(header.revision(), earlier.revision()));
+    }
+
+    /** Like {@link #fallenRevision}, but for any saved context. Records the revision if it is the highest so far. */
+    public Optional<String> noteRevision(ResponseHeader header, Instant asked) {
+        Optional<SeenRevision> seen = cluster().map(known -> new SeenRevision(known));
+        Optional<String> warning = fallenRevision(header, asked)
+                .or(() -> seen.flatMap(record -> record.above(header, asked))
+                        .map(earlier ->
+                                "warning: the revision is %d, but was %d before, so data may be lost; if that is known, delete %s"
+                                        .formatted(header.revision(), earlier.revision(), earlier.file())));
+        seen.filter(_ -> warning.isEmpty()).ifPresent(record -> record.raiseTo(header));
+        return warning;
     }
 
     /** Says so if members of {@code state} were left behind by a recovery. */
@@ -47,16 +65,6 @@ public record RecordWarnings(QuorateHome home, Sessions sessions, SizeLog sizes,
     /** Says so if the member that has sent {@code header} from {@code endpoint} was left behind by a recovery. */
     public Optional<String> retired(Endpoint endpoint, ResponseHeader header) {
         return new RecordedRetirements(home).refusal(endpoint, header).map(Failure::what);
-    }
-
-    /**
-     * Like {@link #fallenRevision}, but also if the revision went back only a little. Otherwise that revision is recorded.
-     *
-     * @param asked before the member was asked; another console may have recorded a higher revision since
-     */
-    public Optional<String> lostWrites(ResponseHeader header, Instant asked) {
-        return fallenRevision(header.clusterId(), header.revision())
-                .or(() -> cluster().flatMap(cluster -> new SeenRevision(home, cluster).compare(header, asked)));
     }
 
     /** Empty if the line names endpoints, which may be those of another cluster. */

@@ -20,8 +20,17 @@ import java.util.Optional;
  * rises. Revisions that were seen earlier say nothing, as a cluster that is built again from the same file has the same ID.
  *
  * @param revision that the cluster had at least at {@code time}
+ * @param exact whether its leader has reported that revision, so that any lower one is a loss
  */
-public record RevisionRecord(Path file, Instant time, long revision) {
+public record RevisionRecord(Path file, Instant time, long revision, boolean exact) {
+    public RevisionRecord(Path file, Instant time, long revision) {
+        this(file, time, revision, false);
+    }
+
+    /** Whether a cluster that has the revision {@code now} has lost writes since. */
+    public boolean isLostAt(long now) {
+        return exact ? now < revision : isFarLess(now, revision);
+    }
 
     /** Records that the cluster has new data now. */
     public static void write(ClusterHome home, long revision) {

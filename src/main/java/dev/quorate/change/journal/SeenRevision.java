@@ -4,31 +4,38 @@ import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.identity.RecordCopies;
-import dev.quorate.session.QuorateHome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The highest revision that this machine has seen of a cluster since it got its present data. It is kept by cluster ID and context:
- * unrelated clusters that were started with etcd's defaults have the same ID.
+ * The highest revision that this machine has seen of a cluster since it got its present data. It is kept by context: unrelated clusters that were started with etcd's defaults have the same ID.
  */
-record SeenRevision(QuorateHome home, ClusterHome cluster) {
-    /** A warning if {@code header} has less; else it is recorded. */
-    Optional<String> compare(ResponseHeader header, Instant asked) {
-        Optional<RevisionRecord> same = read(header.clusterId());
-        Optional<RevisionRecord> earlier =
-                same.or(() -> RecordCopies.in(cluster.identity()).flatMap(record -> read(record.clusterId())));
-        Optional<RevisionRecord> higher = earlier.filter(seen -> seen.revision() > header.revision());
-        if (higher.isEmpty()
-                && same.filter(seen -> seen.revision() == header.revision()).isEmpty()) {
+public record SeenRevision(ClusterHome cluster) {
+    /**
+     * The revision on record, if it is higher than that of {@code header}.
+     *
+     * @param asked before the member was asked; another console may have recorded a higher revision since
+     */
+    public Optional<RevisionRecord> above(ResponseHeader header, Instant asked) {
+        return highest(header)
+                .filter(seen ->
+                        seen.revision() > header.revision() && seen.time().isBefore(asked))
+                .map(seen -> new RevisionRecord(seen.file(), seen.time(), seen.revision(), true));
+    }
+
+    /** Records the revision of {@code header}, unless that or a higher one is on record. */
+    void raiseTo(ResponseHeader header) {
+        if (highest(header).filter(seen -> seen.revision() >= header.revision()).isEmpty()) {
             write(header);
         }
-        return higher.filter(seen -> seen.time().isBefore(asked))
-                .map(seen ->
-                        "warning: the revision went back from %d to %d, so writes were lost and watchers miss events; if that is known, delete %s"
-                                .formatted(seen.revision(), header.revision(), seen.file()));
+    }
+
+    /** A restore with other tools changes the ID, and then the revision of the cluster on record counts. */
+    private Optional<RevisionRecord> highest(ResponseHeader header) {
+        return read(header.clusterId())
+                .or(() -> RecordCopies.in(cluster.identity()).flatMap(record -> read(record.clusterId())));
     }
 
     private Optional<RevisionRecord> read(long clusterId) {
@@ -45,6 +52,6 @@ record SeenRevision(QuorateHome home, ClusterHome cluster) {
     }
 
     private Path file(long clusterId) {
-        return home.seen(clusterId).resolve("revision-" + cluster.directory().getFileName());
+        return cluster.revision().resolveSibling("seen-" + Long.toHexString(clusterId));
     }
 }

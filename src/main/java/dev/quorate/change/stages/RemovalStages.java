@@ -62,7 +62,7 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
                         leaving,
                         layout -> new RemoveService(layout.host(), layout.spec().service())),
                 Stage.parallel(leaving, layout -> new RemoveStartGuard(layout.node()))
-                        .onlyIf(spec.service().onHosts()),
+                        .onlyIf(spec.service().hasUnits()),
                 Stage.parallel(leaving, this::removeFiles),
                 Stage.parallel(leaving, layout -> new RemoveFirewallRules(layout.firewall(), layout.firewallRules()))
                         .onlyIf(spec.firewall().kind() != FirewallSpec.Kind.NONE),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.change.home.ClusterHome;
-import dev.quorate.session.QuorateHome;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -19,7 +18,7 @@ class SeenRevisionTest {
     void warnsOfAnyFallUntilTheRevisionHasCaughtUp() {
         assertThat(compare("prod", 500)).isEmpty();
 
-        assertThat(compare("prod", 499)).get().asString().contains("the revision went back from 500 to 499");
+        assertThat(compare("prod", 499)).contains(500L);
         assertThat(compare("prod", 499)).isPresent();
         assertThat(compare("test", 499)).isEmpty();
         assertThat(compare("prod", 500)).isEmpty();
@@ -29,18 +28,22 @@ class SeenRevisionTest {
     void ignoresWhatWasSeenAfterTheQuestionOrBeforeARecovery() {
         compare("prod", 500);
 
-        assertThat(seen("prod").compare(new ResponseHeader(1, 1, 499, 1), Instant.EPOCH))
+        assertThat(seen("prod").above(new ResponseHeader(1, 1, 499, 1), Instant.EPOCH))
                 .isEmpty();
         RevisionRecord.write(seen("prod").cluster(), 0, Instant.now().plusSeconds(5));
         assertThat(compare("prod", 3)).isEmpty();
     }
 
-    private Optional<String> compare(String context, long revision) {
-        return seen(context).compare(new ResponseHeader(1, 1, revision, 1), Instant.MAX);
+    private Optional<Long> compare(String context, long revision) {
+        var header = new ResponseHeader(1, 1, revision, 1);
+        seen(context).raiseTo(header);
+        return seen(context)
+                .above(header, Instant.MAX)
+                .filter(earlier -> earlier.isLostAt(revision))
+                .map(RevisionRecord::revision);
     }
 
     private SeenRevision seen(String context) {
-        QuorateHome home = new QuorateHome(directory);
-        return new SeenRevision(home, new ClusterHome(home.cluster(context)));
+        return new SeenRevision(new ClusterHome(directory.resolve(context)));
     }
 }

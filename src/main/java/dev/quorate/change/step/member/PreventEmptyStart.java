@@ -5,7 +5,6 @@ import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.StartGuard;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepState;
-import dev.quorate.model.spec.ServiceSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,11 +35,10 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
         return node.name();
     }
 
-    /** Only the files of units and of processes of this machine can be changed without a restart. */
+    /** The manifest of a pod cannot be changed without a restart. */
     @Override
     protected StartGuard.Presence find() throws InterruptedException {
-        boolean editable =
-                !adopted && (node.hasUnit() || layout.spec().service().manager() == ServiceSpec.PROCESSES.manager());
+        boolean editable = !adopted && !node.isPod();
         List<Path> files = Stream.of(
                         node.configuration().file(), layout.spec().service().file())
                 .distinct()

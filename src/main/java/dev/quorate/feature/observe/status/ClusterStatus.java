@@ -22,6 +22,7 @@ import dev.quorate.session.health.SizeLog;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,6 +100,7 @@ public final class ClusterStatus {
         Optional<String> cluster = sessions.current().cluster();
         Timeouts timeouts = sessions.current().etcd().timeouts();
         EtcdClient client = connections.client();
+        Instant asked = clock.instant();
         long start = System.nanoTime();
         ProbeResult look = ClusterProbe.look(client, ProbeTimeouts.within(timeouts));
         Duration taken = Duration.ofNanos(System.nanoTime() - start);
@@ -120,7 +122,7 @@ public final class ClusterStatus {
                         unready(client, state, timeouts.dial()),
                         uptimes(metrics),
                         cluster.map(backups).orElse(KnownBackups.NONE),
-                        diagnosis.of(state, quotas));
+                        diagnosis.of(state, quotas, asked));
             }
         };
     }

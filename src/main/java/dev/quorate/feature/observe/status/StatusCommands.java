@@ -63,6 +63,6 @@ public final class StatusCommands implements CommandGroup {
         return state.leader()
                 .flatMap(MemberState::status)
                 .filter(_ -> state.split().isEmpty())
-                .flatMap(leader -> records.lostWrites(leader.header(), asked));
+                .flatMap(leader -> records.noteRevision(leader.header(), asked));
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.PemFiles;
@@ -15,6 +16,7 @@ import dev.quorate.change.hosts.ClusterHosts;
 import dev.quorate.change.hosts.ClusterHosts.Hosts;
 import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.change.journal.SeenRevision;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.feature.rescue.recover.HostAnswers.Answer;
 import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
@@ -286,9 +288,13 @@ final class EvidenceCollector {
         if (assessed.unknown().isPresent()) {
             return history.revisionOnHosts(state.clusterId());
         }
+        Optional<ResponseHeader> leader =
+                state.leader().flatMap(MemberState::status).map(EndpointStatus::header);
         return assessed.known()
-                .flatMap(known -> RevisionRecord.of(known.home()))
-                .map(record -> record.highest(sizes.of(state.clusterId()), asked));
+                .map(KnownCluster::home)
+                .flatMap(home -> RevisionRecord.of(home)
+                        .map(record -> leader.flatMap(header -> new SeenRevision(home).above(header, asked))
+                                .orElseGet(() -> record.highest(sizes.of(state.clusterId()), asked))));
     }
 
     private Endpoints overSsh(List<NodeLayout> layouts) throws InterruptedException {

@@ -32,9 +32,7 @@ record OlderData(ClusterEvidence evidence, ClusterState state, MemberAdvice memb
     }
 
     static boolean hasFallen(Optional<ClusterState> state, RevisionRecord earlier) {
-        return state.flatMap(OlderData::served)
-                .filter(now -> RevisionRecord.isFarLess(now, earlier.revision()))
-                .isPresent();
+        return state.flatMap(OlderData::served).filter(earlier::isLostAt).isPresent();
     }
 
     Optional<Assessment> assess() {

@@ -65,7 +65,7 @@ public final class ManifestWriter {
         status.map(EndpointStatus::header)
                 .flatMap(header -> records.retired(saved.endpoint(), header)
                         .map(why -> "warning: " + why)
-                        .or(() -> records.lostWrites(header, asked)))
+                        .or(() -> records.noteRevision(header, asked)))
                 .ifPresent(note);
         try {
             AtomicFile.write(SnapshotFolder.manifest(file), manifest.json());

@@ -1,0 +1,50 @@
+package dev.quorate.feature.rescue.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.change.node.Node;
+import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.etcd.Shell;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The data directory of a single member is rolled back by a few writes. */
+@Timeout(120)
+class OlderRevisionIT {
+    @TempDir
+    private Path home;
+
+    @Test
+    void statusSnapshotSaveAndRecoverNoticeIt() throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(home, 1)) {
+            cluster.up();
+            Node node = cluster.layout("etcd1").node();
+            run("cluster up lab --yes;" + "put early 1;".repeat(10));
+            Shell.run(node.dataDirectory(), List.of("cp", "-a", "member", "../earlier"));
+            String stranger =
+                    "https://" + cluster.settings().endpoints().getFirst().host() + ":1";
+            assertThat(run("put late 1;".repeat(5) + "status; status --context lab --endpoints "
+                                    + cluster.settings().endpoints().getFirst() + "," + stranger)
+                            .error())
+                    .singleElement()
+                    .asString()
+                    .endsWith(":1 does not answer, and no member advertises it");
+
+            node.host().services().kill(node.service());
+            Shell.run(node.dataDirectory(), List.of("sh", "-c", "rm -r member && mv ../earlier member"));
+
+            assertThat(run("cluster up lab --yes").output()).contains("data lost");
+            assertThat(run("snapshot save " + home.resolve("a.db")).error())
+                    .anyMatch(note -> note.contains("so data may be lost"));
+            assertThat(run("recover").output()).contains("lab: data lost");
+        }
+    }
+
+    private Program.Result run(String lines) {
+        return new Program(home).findingEtcd().run("-c", lines);
+    }
+}
