@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param token of its cluster file
  * @param since when it was first recorded with this ID, or last recovered
- * @param revision that it had at least
+ * @param revision that it had at least; 0 if its members tell it only to root
  * @param members their names by their IDs
  * @param retired the IDs that it had before recoveries
  * @param leftOut members of those clusters that have not joined again on their hosts
@@ -62,9 +62,10 @@ public record ClusterRecord(
                 .toList();
     }
 
-    /** Whether it has the ID and all members of {@code seen}, and knows those that are left out. */
+    /** Whether it has the ID, the token and all members of {@code seen}, and knows those that are left out. */
     public boolean covers(ClusterRecord seen) {
         return clusterId == seen.clusterId
+                && token.equals(seen.token)
                 && members.entrySet().containsAll(seen.members.entrySet())
                 && seen.leftOut.stream().allMatch(this::hasLeftOut);
     }

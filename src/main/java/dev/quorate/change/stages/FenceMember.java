@@ -107,7 +107,7 @@ public final class FenceMember implements Step {
             }
             return StepState.done(
                     "left out",
-                    List.of("it is not fenced, and may form the old cluster again: "
+                    List.of("it is not fenced; if its host comes back, run 'recover fence': "
                             + e.failure().what()));
         }
     }

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -120,8 +121,15 @@ final class Recovery {
     }
 
     /** Finds out whether the hosts that take no part are enough for a quorum of their own. */
-    void surveyLeftOut(OperationContext context) {
-        List<String> names = leftOut(context).stream().map(LeftOutMember::name).toList();
+    void surveyLeftOut(OperationContext context) throws InterruptedException {
+        List<String> names = new ArrayList<>();
+        for (NodeLayout member : leavingHosts(context)) {
+            // A member that has data at its new address is still on its old host.
+            if (context.reached().stream().noneMatch(member::equals)
+                    || member.host().files().stat(member.node().data()).isEmpty()) {
+                names.add(member.member().name());
+            }
+        }
         splitWarning = Optional.of(
                         "if the hosts of %s come back, they form the old cluster again and take writes, unless they were fenced: keep them off, or run 'recover fence %s' when they answer"
                                 .formatted(

@@ -72,7 +72,7 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
     }
 
     @Override
-    public void survey(OperationContext context) {
+    public void survey(OperationContext context) throws InterruptedException {
         recovery.surveyLeftOut(context);
     }
 
