@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param token of its cluster file
  * @param since when it was first recorded with this ID, or last recovered
- * @param revision that it had at least; 0 if its members tell it only to root
+ * @param revision that it had at least
  * @param members their names by their IDs
  * @param retired the IDs that it had before recoveries
  * @param leftOut members of those clusters that have not joined again on their hosts

@@ -274,6 +274,11 @@ public final class ClusterStages {
                 Function.identity());
     }
 
+    /** The part of {@link #checkHosts} that compares this home with the record on the hosts. */
+    public Stage checkRecord() {
+        return Stage.of(new CheckRecord(cluster, options.park()));
+    }
+
     /** Belongs after the cluster has formed. */
     public Stage preventEmptyStart() {
         return Stage.parallel(

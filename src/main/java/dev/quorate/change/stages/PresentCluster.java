@@ -1,8 +1,10 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.adapter.etcd.MemberList;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -14,13 +16,17 @@ import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.session.NewestRevision;
+import dev.quorate.session.EndpointQuery;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Reads what a cluster is now.
@@ -31,21 +37,57 @@ import java.util.Optional;
  */
 record PresentCluster(
         OperationContext cluster, List<NodeLayout> members, List<Node> hosts, List<LeftOutMember> leftOut) {
-    /** From the data of a member if none answers: restored data can have users whose passwords are not known here. */
+    /**
+     * From the data of a member if none answers: restored data can have users whose passwords are not known here.
+     *
+     * @throws OperatorException if the members belong to several clusters: recording one would retire the other
+     */
     Optional<ClusterRecord> read() throws InterruptedException {
-        if (!Node.states(hosts).contains(ServiceStatus.State.RUNNING)) {
+        List<ServiceStatus.State> states = Node.states(hosts);
+        Set<String> running = IntStream.range(0, hosts.size())
+                .filter(index -> states.get(index) == ServiceStatus.State.RUNNING)
+                .mapToObj(index -> hosts.get(index).name())
+                .collect(Collectors.toSet());
+        if (running.isEmpty()) {
             return cluster.cluster().isNew() ? Optional.empty() : onDisk();
         }
-        try (EtcdClient client = cluster.etcd(members).connect()) {
-            MemberList list = client.membership().list(false);
-            long revision =
-                    NewestRevision.of(client, RunningCluster.LONGEST_LOOK).orElse(0L);
-            return record(list.header().clusterId(), revision, list.members());
-        } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
+        try (EtcdClient client = cluster.etcd(members.stream()
+                        .filter(layout -> running.contains(layout.member().name()))
+                        .toList())
+                .connect()) {
+            List<MemberAnswer> answers = EndpointQuery.ask(
+                            client.endpoints(),
+                            RunningCluster.LONGEST_LOOK,
+                            endpoint -> MemberAnswer.of(client, endpoint))
+                    .stream()
+                    .flatMap(reply -> reply.value().stream())
+                    .toList();
+            if (answers.stream()
+                            .map(answer -> answer.header().clusterId())
+                            .distinct()
+                            .count()
+                    > 1) {
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "the members belong to different clusters",
+                        "run recover " + cluster.spec().name());
             }
-            return onDisk();
+            Optional<MemberAnswer> newest = answers.stream().max(Comparator.comparingLong(MemberAnswer::index));
+            return newest.isEmpty()
+                    ? onDisk()
+                    : newest.flatMap(answer ->
+                            record(answer.header().clusterId(), answer.header().revision(), answer.members()));
+        }
+    }
+
+    /** @param index of the last entry that the member has applied */
+    private record MemberAnswer(ResponseHeader header, long index, List<Member> members) {
+        static MemberAnswer of(EtcdClient client, Endpoint endpoint) {
+            EndpointStatus status = client.maintenance().status(endpoint);
+            return new MemberAnswer(
+                    status.header(),
+                    status.raftAppliedIndex(),
+                    client.at(endpoint).membership().list(false).members());
         }
     }
 

@@ -89,9 +89,8 @@ public final class RecordCluster extends InformedStep<RecordCluster.Found> {
         boolean built = members.stream().noneMatch(NodeLayout::joined);
         return found.copies()
                 .newest()
-                .filter(record -> !built
-                        || (record.clusterId() == seen.clusterId()
-                                && (record.revision() <= seen.revision() || seen.revision() == 0)));
+                .filter(record ->
+                        !built || (record.clusterId() == seen.clusterId() && record.revision() <= seen.revision()));
     }
 
     @Override

@@ -29,7 +29,7 @@ record GuardCluster() implements ClusterOperation {
                     "build it with 'cluster up', or adopt it with 'cluster adopt'");
         }
         ClusterStages stages = new ClusterStages(cluster, PlanOptions.NONE);
-        return List.of(stages.preventEmptyStart(), stages.recordCluster());
+        return List.of(stages.checkRecord(), stages.preventEmptyStart(), stages.recordCluster());
     }
 
     @Override
