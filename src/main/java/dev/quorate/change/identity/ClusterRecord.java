@@ -44,8 +44,12 @@ public record ClusterRecord(
         if (header.clusterId() == 0 || (header.clusterId() == clusterId && members.containsKey(header.memberId()))) {
             return false;
         }
-        return retired.contains(header.clusterId())
-                || leftOut.stream().anyMatch(member -> member.matches(authority, header, clusterId));
+        // Without members that were left out, a retired ID comes from an empty start: etcd derives it from the
+        // configuration.
+        boolean old = retired.contains(header.clusterId());
+        return leftOut.stream()
+                .anyMatch(member -> (old && member.clusterId() == header.clusterId())
+                        || member.matches(authority, header, clusterId));
     }
 
     /** Whether {@code node} is left out, and has not joined again on any host. */

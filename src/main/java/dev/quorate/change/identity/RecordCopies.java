@@ -53,10 +53,10 @@ public record RecordCopies(Optional<ClusterRecord> here, Map<String, ClusterReco
         return RecordText.parse(text(file));
     }
 
-    /** Like {@link #in}, but empty unless the cluster was recovered. Every line that connects asks this, so others are not parsed. */
-    public static Optional<ClusterRecord> ofRecovered(Path file) {
+    /** Like {@link #in}, but empty unless members are left out. Every line that connects asks this, so others are not parsed. */
+    public static Optional<ClusterRecord> withLeftOut(Path file) {
         String text = text(file);
-        return text.contains("\nleft-out ") || text.contains("\nretired ") ? RecordText.parse(text) : Optional.empty();
+        return text.contains("\nleft-out ") ? RecordText.parse(text) : Optional.empty();
     }
 
     private static String text(Path file) {

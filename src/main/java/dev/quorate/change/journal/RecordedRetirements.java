@@ -32,12 +32,7 @@ public final class RecordedRetirements implements RetiredMembers {
 
     @Override
     public boolean mayAnswer() {
-        for (ClusterRecord record : records().values()) {
-            if (!record.leftOut().isEmpty()) {
-                return true;
-            }
-        }
-        return false;
+        return !records().isEmpty();
     }
 
     @Override
@@ -60,7 +55,7 @@ public final class RecordedRetirements implements RetiredMembers {
             Map<String, ClusterRecord> found = new LinkedHashMap<>();
             for (String name :
                     Objects.requireNonNullElse(home.clusters().toFile().list(), new String[0])) {
-                RecordCopies.ofRecovered(new ClusterHome(home.cluster(name)).identity())
+                RecordCopies.withLeftOut(new ClusterHome(home.cluster(name)).identity())
                         .ifPresent(record -> found.put(name, record));
             }
             records = found;

@@ -88,8 +88,10 @@ class ClusterRecordTest {
 
         assertThat(elsewhere.leftOut()).isEqualTo(RECOVERED.leftOut());
         assertThat(elsewhere.outsiders()).isEmpty();
-        assertThat(RECOVERED.followedBy(whole, Map.of("etcd2", "10.0.0.2")).leftOut())
-                .isEmpty();
+        assertThat(elsewhere.retires("10.0.0.2:2379", header(0xa, 2))).isTrue();
+        ClusterRecord rejoined = RECOVERED.followedBy(whole, Map.of("etcd2", "10.0.0.2"));
+        assertThat(rejoined.leftOut()).isEmpty();
+        assertThat(rejoined.retires("10.0.0.2:2379", header(0xa, 2))).isFalse();
     }
 
     private static ClusterRecord seen(long id, Map<Long, String> members, List<LeftOutMember> leftOut) {
