@@ -71,11 +71,13 @@ public final class Listeners {
                     .skip(1)
                     .map(line -> line.strip().split("\\s+"))
                     .forEach(fields -> {
-                        Listener local = parse(fields[1], fields[INODE]);
                         if (fields[3].equals(LISTENING)) {
-                            listeners.add(local);
+                            listeners.add(parse(fields[1], fields[INODE]));
                         } else {
-                            callers.add(new Listener(parse(fields[2], "").address(), local.port(), ""));
+                            callers.add(new Listener(
+                                    parse(fields[2], "").address(),
+                                    parse(fields[1], "").port(),
+                                    ""));
                         }
                     }));
         }
