@@ -91,12 +91,12 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--limit=' '1=live')
         ;;
     'kv diff')
-        flags=(--rev)
-        kinds=('--rev=live' '*=live')
+        flags=(--rev --at)
+        kinds=('--rev=live' '--at=' '*=live')
         ;;
     'kv revert')
-        flags=(--prefix --rev --last --undo-file)
-        kinds=('--rev=live' '--undo-file=file' '1=live')
+        flags=(--prefix --rev --at --last --undo-file)
+        kinds=('--rev=live' '--at=' '--undo-file=file' '1=live')
         ;;
     'kv edit')
         kinds=('1=live')
@@ -432,19 +432,20 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live')
         ;;
     'snapshot ls')
-        kinds=('1=live' '2=')
+        flags=(--at --rev)
+        kinds=('--at=' '--rev=' '1=live' '2=')
         ;;
     'snapshot get')
-        flags=(--prefix --print-value-only)
-        kinds=('1=live' '2=live')
+        flags=(--prefix --print-value-only --at --rev)
+        kinds=('--at=' '--rev=' '1=live' '2=live')
         ;;
     'snapshot diff')
         flags=(--prefix)
         kinds=('--prefix=' '1=live' '2=live')
         ;;
     'snapshot put-back')
-        flags=(--prefix)
-        kinds=('1=live' '2=live')
+        flags=(--prefix --at --rev)
+        kinds=('--at=' '--rev=' '1=live' '2=live')
         ;;
     'snapshot list')
         flags=(--sudo-password-file --sudo-password-env)

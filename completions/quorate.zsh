@@ -83,7 +83,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live')
         ;;
     kv)
-        next=('history:Shows every version of a key that etcd still has' 'diff:Shows how keys differ between two revisions, or a revision and now' 'revert:Brings keys back to what they were at an earlier revision')
+        next=('history:Shows every version of a key that etcd still has' 'diff:Shows how keys differ between two revisions, or a revision and now' 'revert:Brings keys back to what they were at an earlier revision or time')
         also=(edit)
         ;;
     'kv history')
@@ -91,12 +91,12 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--limit=' '1=live')
         ;;
     'kv diff')
-        flags=('--rev:the revision to compare with now, or two to compare with each other')
-        kinds=('--rev=live' '*=live')
+        flags=('--rev:the revision to compare with now, or two to compare with each other' '--at:a time in place of --rev, such as 10:42 or '\''20m ago'\''; give it twice for two')
+        kinds=('--rev=live' '--at=' '*=live')
         ;;
     'kv revert')
-        flags=('--prefix:revert all keys that begin with the key' '--rev:the revision that has what the keys are to be again' '--last:undo what the last line from this machine wrote' '--undo-file:restore the keys in an undo file of del')
-        kinds=('--rev=live' '--undo-file=file' '1=live')
+        flags=('--prefix:revert all keys that begin with the key' '--rev:the revision that has what the keys are to be again' '--at:a time in place of --rev: 10:42, '\''2026-03-01 10:42 UTC'\'' or '\''20m ago'\''' '--last:undo what the last line from this machine wrote' '--undo-file:restore the keys in an undo file of del')
+        kinds=('--rev=live' '--at=' '--undo-file=file' '1=live')
         ;;
     'kv edit')
         kinds=('1=live')
@@ -432,19 +432,20 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live')
         ;;
     'snapshot ls')
-        kinds=('1=live' '2=')
+        flags=('--at:a time in place of --rev: 10:42, '\''2026-03-01 10:42 UTC'\'' or '\''20m ago'\''' '--rev:the revision to read (default: the latest)')
+        kinds=('--at=' '--rev=' '1=live' '2=')
         ;;
     'snapshot get')
-        flags=('--prefix:all keys that begin with the key' '--print-value-only:write values without their keys, in the simple format')
-        kinds=('1=live' '2=live')
+        flags=('--prefix:all keys that begin with the key' '--print-value-only:write values without their keys, in the simple format' '--at:a time in place of --rev: 10:42, '\''2026-03-01 10:42 UTC'\'' or '\''20m ago'\''' '--rev:the revision to read (default: the latest)')
+        kinds=('--at=' '--rev=' '1=live' '2=live')
         ;;
     'snapshot diff')
         flags=('--prefix:compare only keys that begin with this')
         kinds=('--prefix=' '1=live' '2=live')
         ;;
     'snapshot put-back')
-        flags=('--prefix:all keys that begin with the key')
-        kinds=('1=live' '2=live')
+        flags=('--prefix:all keys that begin with the key' '--at:a time in place of --rev: 10:42, '\''2026-03-01 10:42 UTC'\'' or '\''20m ago'\''' '--rev:the revision to read (default: the latest)')
+        kinds=('--at=' '--rev=' '1=live' '2=live')
         ;;
     'snapshot list')
         flags=('--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable')

@@ -12,6 +12,8 @@ import dev.quorate.base.time.WorkingClock;
 import dev.quorate.change.backup.ContinuousBackups;
 import dev.quorate.change.backup.SnapshotLocations;
 import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.change.history.ClusterPast;
+import dev.quorate.change.history.SeenRevisions;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.hosts.ClusterHosts;
 import dev.quorate.change.hosts.LocalClusterHosts;
@@ -40,6 +42,7 @@ import dev.quorate.session.audit.Auditor;
 import dev.quorate.session.health.SizeLog;
 import dev.quorate.session.passphrase.AuthorityKeyring;
 import dev.quorate.session.passphrase.Passphrases;
+import dev.quorate.session.undo.UndoJournal;
 import java.time.Clock;
 import java.util.Map;
 
@@ -236,6 +239,14 @@ public final class SharedServices implements AutoCloseable {
     /** Finds and opens the places of continuous backups. */
     public ContinuousBackups backups() {
         return new ContinuousBackups(home(), sessions(), snapshotLocations());
+    }
+
+    /** Finds the keys that the cluster in use had at a time. */
+    public ClusterPast past() {
+        ContinuousBackups backups = backups();
+        var journal = new UndoJournal(home(), sessions(), clock());
+        return new ClusterPast(
+                backups, new SeenRevisions(sizes(), journal, backups.locations().folder()), clock());
     }
 
     public Passphrases passphrases() {

@@ -37,7 +37,8 @@ public final class SnapshotFolder {
         return file.resolveSibling(file.getFileName() + ".json");
     }
 
-    private Optional<Path> directory() {
+    /** Empty if no context is in use. */
+    public Optional<Path> directory() {
         return sessions.current().cluster().map(name -> home.cluster(name).resolve("snapshots"));
     }
 
@@ -85,11 +86,15 @@ public final class SnapshotFolder {
 
     /** The file names in this folder, for completion; empty if it cannot be read. */
     public List<String> names() {
+        return kept().stream().map(KeptSnapshot::name).toList();
+    }
+
+    /** The snapshots in this folder, the newest first; empty if it cannot be read. */
+    public List<KeptSnapshot> kept() {
         try {
             return directory().stream()
                     .flatMap(folder -> new LocalStorage(folder).snapshots().stream())
                     .sorted(KeptSnapshot.NEWEST_FIRST)
-                    .map(KeptSnapshot::name)
                     .toList();
         } catch (OperatorException e) {
             return List.of();

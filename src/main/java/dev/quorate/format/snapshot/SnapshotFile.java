@@ -59,17 +59,22 @@ public record SnapshotFile(Path path) {
                 StoredRevisions stored = new StoredRevisions();
                 database.skim("key", BoltDatabase.Visitor.all(contents, stored));
                 contents.requireEtcd();
-                long first = Math.max(1, stored.compacted());
-                long wanted = revision == 0 ? stored.current() : revision;
-                if (wanted < first || wanted > stored.current()) {
-                    throw OperatorException.of(
-                            ExitCode.ERROR,
-                            path + " has no revision " + wanted,
-                            "choose one from " + first + " to " + stored.current());
-                }
-                return HistoryHash.of(database, wanted, stored.compacted());
+                return HistoryHash.of(database, requireRevision(revision, stored), stored.compacted());
             }
         });
+    }
+
+    /** {@code revision}, or the newest for 0. */
+    long requireRevision(long revision, StoredRevisions stored) {
+        long first = Math.max(1, stored.compacted());
+        long wanted = revision == 0 ? stored.current() : revision;
+        if (wanted < first || wanted > stored.current()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    path + " has no revision " + wanted,
+                    "choose one from " + first + " to " + stored.current());
+        }
+        return wanted;
     }
 
     /** Checks first what kind of file it is, so that another program's file is not reported as a damaged snapshot. */

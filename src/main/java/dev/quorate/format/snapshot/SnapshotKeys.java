@@ -4,18 +4,18 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.adapter.etcd.ResponseHeader;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.store.StoredKey;
 import dev.quorate.format.store.StoredKeys;
+import dev.quorate.format.store.StoredRevisions;
 import dev.quorate.kernel.output.MappedRows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 
-/** The keys of a snapshot, as they were when it was saved. Each value is read from the file only when it is needed. */
+/** The keys of a snapshot, at one revision. Each value is read from the file only when it is needed. */
 public final class SnapshotKeys implements AutoCloseable {
 
     private final Path file;
@@ -30,10 +30,24 @@ public final class SnapshotKeys implements AutoCloseable {
 
     /** Reads the names of all keys in {@code range}. */
     public static SnapshotKeys open(SnapshotFile snapshot, KeyRange range) {
+        return open(snapshot, range, 0);
+    }
+
+    /**
+     * @param revision 0 for the newest
+     * @throws OperatorException if the snapshot's history does not have it
+     */
+    public static SnapshotKeys open(SnapshotFile snapshot, KeyRange range, long revision) {
         return SnapshotFaults.reading(snapshot.path(), () -> {
             BoltDatabase database = snapshot.open();
             try {
-                return new SnapshotKeys(snapshot.path(), database, walked(database, range));
+                var keys = new StoredKeys(database, range, revision == 0 ? Long.MAX_VALUE : revision);
+                Contents contents = new Contents();
+                StoredRevisions stored = new StoredRevisions();
+                database.walk(BoltDatabase.Visitor.all(keys, contents, stored));
+                contents.requireEtcd();
+                snapshot.requireRevision(revision, stored);
+                return new SnapshotKeys(snapshot.path(), database, keys);
             } catch (IOException | DamagedException | RuntimeException e) {
                 database.close();
                 throw e;
@@ -41,25 +55,9 @@ public final class SnapshotKeys implements AutoCloseable {
         });
     }
 
-    private static StoredKeys walked(BoltDatabase database, KeyRange range) throws IOException, DamagedException {
-        StoredKeys keys = new StoredKeys(database, range);
-        Contents contents = new Contents();
-        database.walk(BoltDatabase.Visitor.all(keys, contents));
-        contents.requireEtcd();
-        return keys;
-    }
-
     /** The names, in byte order. */
     public Collection<StoredKey> names() {
         return found.keys();
-    }
-
-    /** @throws OperatorException if the snapshot has no key in the range */
-    public void requireAny() {
-        if (names().isEmpty()) {
-            throw OperatorException.of(
-                    ExitCode.MISSING, file + " has no such key", "snapshot ls " + file + " shows those it has");
-        }
     }
 
     public long revision() {

@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.TreeMap;
 
 /**
- * The keys that exist at the newest revision of a database, in byte order. Keeps only their names and the positions of their
+ * The keys that exist at one revision of a database, in byte order. Keeps only their names and the positions of their
  * entries in the file, so that values need not fit into memory.
  */
 public final class StoredKeys implements BoltDatabase.Visitor {
@@ -23,12 +23,19 @@ public final class StoredKeys implements BoltDatabase.Visitor {
 
     private final BoltDatabase database;
     private final KeyRange range;
+    private final long upTo;
     private final TreeMap<Bytes, StoredKey> keys = new TreeMap<>();
     private boolean amongKeys;
     private long revision;
 
     /** @param range of the keys to keep */
     public StoredKeys(BoltDatabase database, KeyRange range) {
+        this(database, range, Long.MAX_VALUE);
+    }
+
+    /** @param upTo later changes are left out; the database must not be compacted beyond it */
+    public StoredKeys(BoltDatabase database, KeyRange range, long upTo) {
+        this.upTo = upTo;
         this.database = database;
         this.range = range;
     }
@@ -40,7 +47,7 @@ public final class StoredKeys implements BoltDatabase.Visitor {
 
     @Override
     public void entry(Slice key, Slice value) throws DamagedException {
-        if (!amongKeys) {
+        if (!amongKeys || revisionOf(key) > upTo) {
             return;
         }
         revision = revisionOf(key);
@@ -68,7 +75,7 @@ public final class StoredKeys implements BoltDatabase.Visitor {
         return key.length() > REVISION_BYTES && key.at(REVISION_BYTES) == TOMBSTONE;
     }
 
-    /** The newest revision of the database. */
+    /** The newest revision that was read. */
     public long revision() {
         return revision;
     }

@@ -59,7 +59,12 @@ public final class KeyChanges implements Iterable<KeyChange>, AutoCloseable {
     }
 
     private static KeyChanges open(Keys keys, KeyRange range, long before, Supplier<RangePages> after) {
-        RangePages first = at(keys, range, before);
+        return of(() -> at(keys, range, before), after);
+    }
+
+    /** Opens both states, and leaves neither open if one fails. */
+    public static KeyChanges of(Supplier<RangePages> before, Supplier<RangePages> after) {
+        RangePages first = before.get();
         try {
             return new KeyChanges(first, after.get());
         } catch (RuntimeException e) {

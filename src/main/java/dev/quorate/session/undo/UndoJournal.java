@@ -20,14 +20,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -221,6 +224,16 @@ public final class UndoJournal {
                 .map(row -> writesOf(
                         row.write().entry(), newestFirst.get().map(Row::write).iterator()))
                 .orElse(List.of());
+    }
+
+    /** When the operator's lines made which revisions of {@code cluster}. Jobs are left out: they have only the time of their start. */
+    public Map<Long, Instant> times(long cluster) {
+        Path file = file(cluster);
+        return lines(file).stream()
+                .map(line -> parsed(line, file))
+                .filter(row -> row.write().cluster() == cluster && !row.job() && row.typed() > 0)
+                .collect(Collectors.toMap(
+                        row -> row.write().revision(), row -> Instant.ofEpochMilli(row.typed()), (_, later) -> later));
     }
 
     /** Times are compared only with those of jobs, so that a clock that is set back does not reorder other lines. */

@@ -2,6 +2,12 @@ package dev.quorate.feature.data.kv;
 
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.Keys;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.PointInTime;
+import dev.quorate.change.history.ClusterPast;
+import dev.quorate.change.history.PastKeys;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -18,6 +24,7 @@ import dev.quorate.session.undo.KeyChanges;
 import dev.quorate.session.undo.KeyChangesView;
 import dev.quorate.session.undo.UndoJournal;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** {@code kv history|diff|revert}: shows and restores earlier versions of keys, which etcd keeps until they are compacted. */
 public final class KeyHistoryCommands implements CommandGroup {
@@ -35,15 +42,20 @@ public final class KeyHistoryCommands implements CommandGroup {
             Flag.value("limit", ValueTypes.DECIMAL, 100L, "maximum number of versions, the newest");
     private static final Flag<List<Long>> REVISIONS =
             Flag.list("rev", REVISION, "the revision to compare with now, or two to compare with each other");
+    private static final Flag<List<PointInTime>> TIMES = Flag.repeated(
+            "at", ValueTypes.TIME, "a time in place of --rev, such as 10:42 or '20m ago'; give it twice for two");
 
     private final Connections connections;
     private final Sessions sessions;
     private final Reversion reversion;
+    private final Supplier<ClusterPast> past;
 
-    public KeyHistoryCommands(Connections connections, Sessions sessions, UndoJournal journal) {
+    public KeyHistoryCommands(
+            Connections connections, Sessions sessions, UndoJournal journal, Supplier<ClusterPast> past) {
         this.connections = connections;
         this.sessions = sessions;
-        this.reversion = new Reversion(connections, journal);
+        this.reversion = new Reversion(connections, journal, past);
+        this.past = past;
     }
 
     @Override
@@ -66,10 +78,11 @@ public final class KeyHistoryCommands implements CommandGroup {
 
                                   kv diff --rev 41 /app/
                                   kv diff --rev 41 57 /app/
+                                  kv diff --at '20m ago' /app/
                                 """)
                         .arguments(PREFIX)
-                        .flags(REVISIONS)
-                        .inScripts(KeyHistoryCommands::revisions)
+                        .flags(REVISIONS, TIMES)
+                        .inScripts(KeyHistoryCommands::requirePoints)
                         .runs(this::diff),
                 Reversion.declaration().group(GROUP).answeredByMembers().runs(reversion::run));
     }
@@ -90,11 +103,39 @@ public final class KeyHistoryCommands implements CommandGroup {
         found.remarks().forEach(line::note);
     }
 
-    private void diff(Invocation line) {
-        KeyChanges.Source changes = revisions(line)
-                .changes(connections.client().keys(), line.get(PREFIX).getLast());
-        try (KeyChanges open = changes.open()) {
-            line.print(new KeyChangesView(open, line.hex()));
+    private void diff(Invocation line) throws InterruptedException {
+        requirePoints(line);
+        KeyRange range = KeyRange.prefix(Bytes.of(line.get(PREFIX).getLast()));
+        try (PastKeys before = point(line, 0, range);
+                PastKeys after = point(line, 1, range);
+                KeyChanges changes = KeyChanges.of(() -> before.read(range), () -> after.read(range))) {
+            line.print(new KeyChangesView(changes, line.hex()));
+        }
+    }
+
+    /** @param index 0 for the keys before, 1 for those after */
+    private PastKeys point(Invocation line, int index, KeyRange range) throws InterruptedException {
+        Keys keys = connections.client().keys();
+        List<PointInTime> times = line.get(TIMES);
+        if (times.isEmpty()) {
+            return PastKeys.inCluster(
+                    keys,
+                    index == 0 ? revisions(line).before() : revisions(line).after());
+        }
+        return index < times.size()
+                ? past.get().at(times.get(index), keys, range, line::note)
+                : PastKeys.inCluster(keys, 0);
+    }
+
+    private static void requirePoints(Values line) {
+        Contradiction.refuseBoth(line.given(REVISIONS), "--rev", line.given(TIMES), "--at");
+        if (!line.given(TIMES)) {
+            var _ = revisions(line);
+        } else if (line.get(TIMES).size() > 2 || line.get(PREFIX).size() > 1) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "kv diff takes one --at or two, and one prefix",
+                    "put a time with a blank in quotes: kv diff --at '2026-03-01 10:42' --at 11:00 PREFIX");
         }
     }
 

@@ -16,6 +16,6 @@ public record KvFeature(SharedServices shared) implements Feature {
         return List.of(
                 new KvCommands(shared.connections(), shared.sessions(), shared.sizes(), journal),
                 new EditCommands(new KeyEdit(shared.connections(), journal, EditorProgram.in(shared.environment()))),
-                new KeyHistoryCommands(shared.connections(), shared.sessions(), journal));
+                new KeyHistoryCommands(shared.connections(), shared.sessions(), journal, shared::past));
     }
 }

@@ -3,9 +3,13 @@ package dev.quorate.feature.data.kv;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.Keys;
+import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.PointInTime;
+import dev.quorate.change.history.ClusterPast;
+import dev.quorate.change.history.PastKeys;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
@@ -26,8 +30,9 @@ import dev.quorate.session.undo.WriteSpan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** {@code kv revert}: restores keys to an earlier revision, or undoes the operator's own last write. */
+/** {@code kv revert}: restores keys to an earlier revision or time, or undoes the operator's own last write. */
 final class Reversion {
 
     private static final Argument<Optional<String>> KEY =
@@ -44,50 +49,66 @@ final class Reversion {
 
     private final Connections connections;
     private final UndoJournal journal;
+    private final Supplier<ClusterPast> past;
 
-    Reversion(Connections connections, UndoJournal journal) {
+    Reversion(Connections connections, UndoJournal journal, Supplier<ClusterPast> past) {
+        this.past = past;
         this.connections = connections;
         this.journal = journal;
     }
 
     static CommandSpec.Builder declaration() {
-        return CommandSpec.named("kv revert", "Brings keys back to what they were at an earlier revision")
+        return CommandSpec.named("kv revert", "Brings keys back to what they were at an earlier revision or time")
                 .sends("KV.Txn")
                 .details("""
                         Shows what would change and asks. Keys that somebody changes meanwhile are left alone, and named.
 
                           kv revert /app/limit --rev 41
                           kv revert /app/ --prefix --rev 41
+                          kv revert /app/ --prefix --at 10:42
                           kv revert --last
+
+                        --at is exact with a continuous backup (snapshot follow), and then reaches past compactions. Without
+                        one it goes by the revisions that this machine has seen, and says how exact that is.
 
                         --last undoes the last put, del, txn, snapshot put-back or kv revert made from this machine, as
                         long as etcd has the revision before it. A second time, it takes that back.
                         """)
                 .arguments(KEY)
-                .flags(PREFIX, REVISION, LAST, FILE)
+                .flags(PREFIX, REVISION, ClusterPast.AT, LAST, FILE)
                 .effect(Effect.DESTROYS)
                 .inScripts(Reversion::requireWhole);
     }
 
-    /** Requires either {@code --last} or {@code --undo-file} alone, or a key and a revision. */
+    /** Requires either {@code --last} or {@code --undo-file} alone, or a key with a revision or a time. */
     private static void requireWhole(Values line) {
-        boolean named = line.get(KEY).isPresent() && line.get(REVISION).isPresent();
-        boolean anyNamed = line.get(KEY).isPresent() || line.get(REVISION).isPresent() || line.get(PREFIX);
+        boolean point = line.given(REVISION) || line.given(ClusterPast.AT);
+        boolean named = line.get(KEY).isPresent() && point;
+        boolean anyNamed = line.get(KEY).isPresent() || point || line.get(PREFIX);
+        Contradiction.refuseBoth(line.given(REVISION), "--rev", line.given(ClusterPast.AT), "--at");
         Contradiction.refuseBoth(line.get(LAST), "--last", line.given(FILE), "--undo-file");
         if (line.get(LAST) || line.given(FILE) ? anyNamed : !named) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
-                    "kv revert needs a key and --rev, or --last or --undo-file alone",
+                    "kv revert needs a key and --rev or --at, or --last or --undo-file alone",
                     "kv history KEY shows the revisions of a key");
         }
         line.get(REVISION).ifPresent(RevisionPair::requireRevision);
     }
 
-    void run(Invocation line) {
+    void run(Invocation line) throws InterruptedException {
         requireWhole(line);
         Keys keys = connections.client().keys();
-        List<KeyChanges.Source> changes = line.get(LAST) ? lastWrites(keys) : List.of(earlier(line, keys));
-        new KeyRestore(connections, journal).run(line, changes);
+        KeyRestore restore = new KeyRestore(connections, journal);
+        if (line.get(KEY).isEmpty()) {
+            restore.run(line, line.get(LAST) ? lastWrites(keys) : List.of(fromFile(line, keys)));
+            return;
+        }
+        Bytes key = Bytes.of(line.get(KEY).get());
+        try (PastKeys earlier = earlier(line, keys, key)) {
+            KeyRange range = meansPrefix(line, keys, key, earlier) ? KeyRange.prefix(key) : KeyRange.single(key);
+            restore.run(line, List.of(KeyChanges.fromNow(keys, range, () -> earlier.read(range))));
+        }
     }
 
     /** A file of another cluster is not refused, because a restore gives the same cluster a new ID. */
@@ -108,14 +129,16 @@ final class Reversion {
         return connections.client().membership().list(false).header().clusterId();
     }
 
-    private KeyChanges.Source earlier(Invocation line, Keys keys) {
-        if (line.given(FILE)) {
-            return fromFile(line, keys);
-        }
-        Bytes key = Bytes.of(line.get(KEY).orElseThrow());
-        long revision = line.get(REVISION).orElseThrow();
-        KeyRange range = meansPrefix(line, keys, key, revision) ? KeyRange.prefix(key) : KeyRange.single(key);
-        return KeyChanges.fromNow(keys, range, () -> KeyChanges.at(keys, range, revision));
+    private PastKeys earlier(Invocation line, Keys keys, Bytes key) throws InterruptedException {
+        Optional<PointInTime> time = line.get(ClusterPast.AT);
+        return time.isPresent()
+                ? past.get()
+                        .at(
+                                time.get(),
+                                keys,
+                                line.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key),
+                                line::note)
+                : PastKeys.inCluster(keys, line.get(REVISION).orElseThrow());
     }
 
     /**
@@ -123,10 +146,10 @@ final class Reversion {
      *
      * @throws OperatorException if nobody would be asked
      */
-    private static boolean meansPrefix(Invocation line, Keys keys, Bytes key, long revision) {
+    private static boolean meansPrefix(Invocation line, Keys keys, Bytes key, PastKeys earlier) {
         if (line.get(PREFIX)
-                || hasKeys(keys, KeyRange.single(key), revision)
-                || !hasKeys(keys, KeyRange.prefix(key), revision)) {
+                || hasKeys(keys, KeyRange.single(key), earlier)
+                || !hasKeys(keys, KeyRange.prefix(key), earlier)) {
             return line.get(PREFIX);
         }
         String found = Quoting.of(key.unsafeArray()) + " is not a key, but the beginning of keys";
@@ -137,11 +160,14 @@ final class Reversion {
         return true;
     }
 
-    /** Now or at {@code revision}. */
-    private static boolean hasKeys(Keys keys, KeyRange range, long revision) {
-        RangeRequest count = RangeRequest.of(range).withCountOnly(true);
-        return keys.range(count).count() > 0
-                || keys.range(count.withRevision(revision)).count() > 0;
+    /** Now or {@code earlier}. */
+    private static boolean hasKeys(Keys keys, KeyRange range, PastKeys earlier) {
+        if (keys.range(RangeRequest.of(range).withCountOnly(true)).count() > 0) {
+            return true;
+        }
+        try (RangePages then = earlier.read(range)) {
+            return then.count() > 0;
+        }
     }
 
     private List<KeyChanges.Source> lastWrites(Keys keys) {

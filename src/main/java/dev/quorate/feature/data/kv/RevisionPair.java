@@ -1,12 +1,8 @@
 package dev.quorate.feature.data.kv;
 
-import dev.quorate.adapter.etcd.Bytes;
-import dev.quorate.adapter.etcd.KeyRange;
-import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.Quoting;
-import dev.quorate.session.undo.KeyChanges;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,7 +24,7 @@ record RevisionPair(long before, long after) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "kv diff takes one --rev or two, not " + revisions.size(),
-                    "kv diff --rev 41 PREFIX compares revision 41 with now");
+                    "kv diff --rev 41 PREFIX compares revision 41 with now; --at takes a time");
         }
         revisions.forEach(RevisionPair::requireRevision);
         return new RevisionPair(revisions.getFirst(), revisions.size() == 2 ? revisions.getLast() : 0);
@@ -51,9 +47,5 @@ record RevisionPair(long before, long after) {
                     "--rev " + revision + " is not a revision",
                     "revisions are numbers from 1 on; status shows the newest");
         }
-    }
-
-    KeyChanges.Source changes(Keys keys, String prefix) {
-        return KeyChanges.between(keys, KeyRange.prefix(Bytes.of(prefix)), before, after);
     }
 }

@@ -3,8 +3,11 @@ package dev.quorate.feature.rescue.snapshot;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.RangePages;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.history.ClusterPast;
+import dev.quorate.change.history.SnapshotPast;
 import dev.quorate.change.snapshot.SnapshotFolder;
-import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotKeys;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
@@ -20,6 +23,7 @@ import dev.quorate.session.undo.KeyChangesView;
 import dev.quorate.session.undo.KeyRestore;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** {@code snapshot diff|put-back}: compares a snapshot with the cluster or another snapshot, and restores keys from it. */
 public final class SnapshotChangeCommands implements CommandGroup {
@@ -34,8 +38,11 @@ public final class SnapshotChangeCommands implements CommandGroup {
     private final Connections connections;
     private final KeyRestore restore;
     private final SnapshotFolder folder;
+    private final Supplier<ClusterPast> past;
 
-    public SnapshotChangeCommands(Connections connections, KeyRestore restore, SnapshotFolder folder) {
+    public SnapshotChangeCommands(
+            Connections connections, KeyRestore restore, SnapshotFolder folder, Supplier<ClusterPast> past) {
+        this.past = past;
         this.connections = connections;
         this.restore = restore;
         this.folder = folder;
@@ -64,9 +71,10 @@ public final class SnapshotChangeCommands implements CommandGroup {
 
                                   snapshot put-back backup.db /app/limit
                                   snapshot put-back backup.db /app/ --prefix
+                                  snapshot put-back /backups/prod /app/ --prefix --at 10:42
                                 """)
-                        .arguments(SnapshotCommands.FILE, SnapshotContentCommands.KEY)
-                        .flags(SnapshotContentCommands.PREFIX)
+                        .arguments(SnapshotCommands.FILE_OR_PLACE, SnapshotContentCommands.KEY)
+                        .flags(SnapshotContentCommands.PREFIX, ClusterPast.AT, SnapshotContentCommands.REVISION)
                         .runs(this::putBack));
     }
 
@@ -90,12 +98,20 @@ public final class SnapshotChangeCommands implements CommandGroup {
         }
     }
 
-    private void putBack(Invocation line) {
-        SnapshotFile file = folder.existing(line.get(SnapshotCommands.FILE));
-        file.requireUnchanged();
-        KeyRange range = SnapshotContentCommands.range(line);
-        try (SnapshotKeys keys = SnapshotKeys.open(file, range)) {
-            keys.requireAny();
+    private void putBack(Invocation line) throws InterruptedException {
+        try (SnapshotPast snapshot = SnapshotContentCommands.chosen(line, past.get())) {
+            snapshot.file().requireUnchanged();
+            putBack(line, snapshot, SnapshotContentCommands.range(line));
+        }
+    }
+
+    private void putBack(Invocation line, SnapshotPast snapshot, KeyRange range) {
+        try (SnapshotKeys keys = snapshot.keys(range)) {
+            if (keys.names().isEmpty()) {
+                String name = snapshot.name();
+                throw OperatorException.of(
+                        ExitCode.MISSING, name + " has no such key", "snapshot ls " + name + " shows those it has");
+            }
             KeyChanges.Source changes = KeyChanges.fromNow(connections.client().keys(), range, keys::pages);
             restore.run(line, List.of(changes.withoutDeletions()));
         }

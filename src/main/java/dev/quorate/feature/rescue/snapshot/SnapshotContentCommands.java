@@ -2,6 +2,8 @@ package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.change.history.ClusterPast;
+import dev.quorate.change.history.SnapshotPast;
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.format.snapshot.SnapshotContents;
 import dev.quorate.format.snapshot.SnapshotFile;
@@ -15,6 +17,7 @@ import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.session.view.RangeView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** {@code snapshot inspect|ls|get}: shows what a snapshot contains. Needs no running etcd. */
 public final class SnapshotContentCommands implements CommandGroup {
@@ -26,10 +29,15 @@ public final class SnapshotContentCommands implements CommandGroup {
     static final Flag<Boolean> PREFIX = Flag.bool("prefix", "all keys that begin with the key");
     private static final Flag<Boolean> VALUE_ONLY =
             Flag.bool("print-value-only", "write values without their keys, in the simple format");
-    private final SnapshotFolder folder;
+    static final Flag<Optional<Long>> REVISION =
+            Flag.optional("rev", ValueTypes.DECIMAL.named("revision"), "the revision to read (default: the latest)");
 
-    public SnapshotContentCommands(SnapshotFolder folder) {
+    private final SnapshotFolder folder;
+    private final Supplier<ClusterPast> past;
+
+    public SnapshotContentCommands(SnapshotFolder folder, Supplier<ClusterPast> past) {
         this.folder = folder;
+        this.past = past;
     }
 
     @Override
@@ -49,8 +57,10 @@ public final class SnapshotContentCommands implements CommandGroup {
                                 Needs no cluster.
 
                                   snapshot ls backup.db /registry/pods/
+                                  snapshot ls /backups/prod /app/ --at 10:42
                                 """)
-                        .arguments(SnapshotCommands.FILE, BEGINNING)
+                        .arguments(SnapshotCommands.FILE_OR_PLACE, BEGINNING)
+                        .flags(ClusterPast.AT, REVISION)
                         .runs(this::list),
                 SnapshotCommands.command("snapshot get", "Gets a key, or keys by their prefix, from a snapshot")
                         .details("""
@@ -58,9 +68,13 @@ public final class SnapshotContentCommands implements CommandGroup {
 
                                   snapshot get backup.db /app/limit
                                   snapshot get backup.db /app/ --prefix
+                                  snapshot get /backups/prod /app/limit --at '20m ago'
+
+                                --at is exact in a continuous backup. Of a directory of snapshots it reads the last one
+                                before that time. In one snapshot it goes by the revisions that this machine has seen.
                                 """)
-                        .arguments(SnapshotCommands.FILE, KEY)
-                        .flags(PREFIX, VALUE_ONLY)
+                        .arguments(SnapshotCommands.FILE_OR_PLACE, KEY)
+                        .flags(PREFIX, VALUE_ONLY, ClusterPast.AT, REVISION)
                         .runs(this::get));
     }
 
@@ -68,21 +82,28 @@ public final class SnapshotContentCommands implements CommandGroup {
         return folder.existing(line.get(SnapshotCommands.FILE));
     }
 
+    static SnapshotPast chosen(Invocation line, ClusterPast past) throws InterruptedException {
+        return past.inSnapshots()
+                .of(line.get(SnapshotCommands.FILE_OR_PLACE), line.get(ClusterPast.AT), line.get(REVISION), line::note);
+    }
+
     static KeyRange range(Invocation line) {
         Bytes key = Bytes.of(line.get(KEY));
         return line.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key);
     }
 
-    private void list(Invocation line) {
+    private void list(Invocation line) throws InterruptedException {
         KeyRange range = KeyRange.prefix(Bytes.of(line.get(BEGINNING).orElse("")));
-        try (SnapshotKeys keys = SnapshotKeys.open(file(line), range)) {
+        try (SnapshotPast snapshot = chosen(line, past.get());
+                SnapshotKeys keys = snapshot.keys(range)) {
             line.print(new SnapshotKeysView(keys.revision(), keys.names(), line.hex()));
         }
     }
 
-    private void get(Invocation line) {
+    private void get(Invocation line) throws InterruptedException {
         RangeView.Lines lines = line.get(VALUE_ONLY) ? RangeView.Lines.VALUES : RangeView.Lines.KEYS_AND_VALUES;
-        try (SnapshotKeys keys = SnapshotKeys.open(file(line), range(line))) {
+        try (SnapshotPast snapshot = chosen(line, past.get());
+                SnapshotKeys keys = snapshot.keys(range(line))) {
             line.print(new RangeView(keys.pages(), lines, line.hex()));
         }
     }

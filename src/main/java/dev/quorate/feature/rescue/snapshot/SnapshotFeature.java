@@ -40,9 +40,9 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                 new SnapshotCommands(saving(), manifests(), folder(), this::restoring, check),
                 new FollowCommands(shared, (file, note) -> manifests().write(file, saving().save(file, note), note)),
                 new SnapshotCheckCommands(folder(), check),
-                new SnapshotContentCommands(folder()),
+                new SnapshotContentCommands(folder(), shared::past),
                 new SnapshotChangeCommands(
-                        shared.connections(), new KeyRestore(shared.connections(), journal), folder()),
+                        shared.connections(), new KeyRestore(shared.connections(), journal), folder(), shared::past),
                 new SnapshotFolderCommands(shared.backups(), new SnapshotCopier(shared.home()), shared.clock()),
                 new ScheduleCommands(choice, shared::operations, shared::clusterHosts, shared.clock()));
     }

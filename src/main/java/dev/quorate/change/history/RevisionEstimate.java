@@ -1,0 +1,79 @@
+package dev.quorate.change.history;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.base.time.PointInTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The revision of a cluster at {@code time}, as far as sightings tell it.
+ *
+ * @param last the last sighting by then
+ * @param highest the revision was at most this one
+ */
+record RevisionEstimate(Instant time, Sighting last, long highest) {
+
+    /** A snapshot gets its time when it is complete, so it can seem to be later than higher revisions. */
+    private static final Duration LONGEST_SAVE = Duration.ofMinutes(10);
+
+    /**
+     * @param present the last sighting of the cluster whose history is read
+     * @throws OperatorException if no sighting is early enough, or if the cluster has lost the revision since
+     */
+    static RevisionEstimate of(Instant time, List<Sighting> sightings, Sighting present) {
+        Sighting last = sightings.stream()
+                .filter(seen -> !seen.from().isAfter(time))
+                .max(Comparator.comparing(Sighting::from).thenComparingLong(Sighting::revision))
+                .orElseThrow(() -> unknown(time, sightings));
+        Instant clearlyLater = last.from().plus(LONGEST_SAVE);
+        if (present.revision() < last.revision()
+                || sightings.stream()
+                        .anyMatch(seen -> seen.until().isAfter(clearlyLater) && seen.revision() < last.revision())) {
+            throw OperatorException.of(
+                    ExitCode.MISSING,
+                    "the cluster had revision %d at %s, but has lost it since"
+                            .formatted(last.revision(), PointInTime.text(last.from())),
+                    "take the keys from a snapshot: snapshot list shows them");
+        }
+        long highest = sightings.stream()
+                .filter(seen -> !seen.until().isBefore(time))
+                .mapToLong(Sighting::highest)
+                .reduce(present.revision(), Math::min);
+        return new RevisionEstimate(time, last, Math.max(highest, last.revision()));
+    }
+
+    private static OperatorException unknown(Instant time, List<Sighting> sightings) {
+        String known = sightings.stream()
+                .min(Comparator.comparing(Sighting::from))
+                .map(first -> "the first that this machine saw is revision %d, at %s"
+                        .formatted(
+                                first.revision(), PointInTime.text(first.from().plusMillis(999))))
+                .orElse("this machine has seen no earlier revision of this cluster");
+        return OperatorException.of(
+                ExitCode.MISSING,
+                "the revision of %s is not known: etcd records no times, and %s"
+                        .formatted(PointInTime.text(time), known),
+                "use --rev; kv history shows revisions, and snapshot follow records their times");
+    }
+
+    long revision() {
+        return last.revision();
+    }
+
+    /** For the operator: which revision is used, and how exact that is. */
+    String text() {
+        String used = "%s: revision %d".formatted(PointInTime.text(time), revision());
+        if (highest == revision()) {
+            return used + ", exactly";
+        }
+        String doubtful = highest == revision() + 1
+                ? "revision %d may be from before that time too, and is".formatted(highest)
+                : "revisions %d to %d may be from before that time too, and are".formatted(revision() + 1, highest);
+        return "%s, seen %s earlier; %s left out"
+                .formatted(used, DurationText.rough(Duration.between(last.from(), time)), doubtful);
+    }
+}

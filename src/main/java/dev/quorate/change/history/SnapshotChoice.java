@@ -1,0 +1,125 @@
+package dev.quorate.change.history;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.base.time.PointInTime;
+import dev.quorate.change.backup.BackupPlace;
+import dev.quorate.change.backup.ContinuousBackups;
+import dev.quorate.change.backup.RestorePoint;
+import dev.quorate.change.snapshot.KeptSnapshot;
+import dev.quorate.change.snapshot.SnapshotManifest;
+import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.change.snapshot.WorkDirectory;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.kernel.output.Quoting;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Finds the keys of a time or a revision in a snapshot, in a directory of snapshots, or in a continuous backup. */
+public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Clock clock) {
+
+    /**
+     * With neither {@code at} nor {@code revision}, the latest keys that {@code word} has.
+     *
+     * @param notes are told what is used, and how exact that is
+     */
+    public SnapshotPast of(String word, Optional<PointInTime> at, Optional<Long> revision, Consumer<String> notes)
+            throws InterruptedException {
+        if (at.isPresent() && revision.isPresent()) {
+            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "--at and --rev exclude each other", "use one of them");
+        }
+        Optional<Instant> time = at.map(typed -> typed.instant(clock));
+        if (backups.isPlace(word)) {
+            BackupPlace place = backups.open(word);
+            if (!place.isEmpty() || time.isEmpty()) {
+                return fromPlace(place, time, revision, notes);
+            }
+            place.close();
+            return fromDirectory(word, time.get(), notes);
+        }
+        if (time.isPresent() && Files.isDirectory(Path.of(word))) {
+            return fromDirectory(word, time.get(), notes);
+        }
+        SnapshotFile file = backups.locations().folder().existing(word);
+        long wanted = time.isPresent() ? revisionIn(file, time.get(), notes) : revision.orElse(0L);
+        return new SnapshotPast(file.path().toString(), file, wanted, () -> {});
+    }
+
+    private static SnapshotPast fromPlace(
+            BackupPlace place, Optional<Instant> time, Optional<Long> revision, Consumer<String> notes)
+            throws InterruptedException {
+        try {
+            if (time.isPresent()) {
+                return SnapshotPast.of(place, place.at(time.get()), notes);
+            }
+            RestorePoint point = revision.isPresent() ? place.atRevision(revision.get()) : place.latest();
+            return SnapshotPast.of(place, point, notes);
+        } catch (RuntimeException | InterruptedException e) {
+            place.close();
+            throw e;
+        }
+    }
+
+    /** The last snapshot that was saved by {@code time}. */
+    private SnapshotPast fromDirectory(String word, Instant time, Consumer<String> notes) throws InterruptedException {
+        SnapshotStorage storage = backups.locations().directory(word);
+        List<KeptSnapshot> before = storage.newestFirst().stream()
+                .filter(snapshot -> !snapshot.saved().isAfter(time))
+                .toList();
+        String list = "snapshot list " + Quoting.of(word) + " shows its snapshots; name one of them";
+        if (before.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.MISSING, word + " has no snapshot from before " + PointInTime.text(time), list);
+        }
+        if (before.stream()
+                        .map(KeptSnapshot::cluster)
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .count()
+                > 1) {
+            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, word + " has snapshots of several clusters", list);
+        }
+        KeptSnapshot last = before.getFirst();
+        String name = storage.location(last.name());
+        notes.accept(older(name, last.saved(), time));
+        WorkDirectory work = WorkDirectory.in(backups.home());
+        try {
+            return new SnapshotPast(name, new SnapshotFile(storage.fetch(last.name(), work.path())), 0, work::close);
+        } catch (RuntimeException | InterruptedException e) {
+            work.close();
+            throw e;
+        }
+    }
+
+    /** A snapshot has the history that its member had, so it can show an earlier time than its own. */
+    private long revisionIn(SnapshotFile file, Instant time, Consumer<String> notes) {
+        SnapshotManifest manifest = SnapshotFaults.reading(file.path(), () -> KeptSnapshot.of(file.path()))
+                .manifest()
+                .filter(found -> found.clusterId().matches("\\p{XDigit}{1,16}"))
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.MISSING,
+                        file.path() + " has no manifest that says when it was saved, and of which cluster",
+                        "leave --at out, or use --rev"));
+        if (!manifest.saved().isAfter(time)) {
+            notes.accept(older(file.path().toString(), manifest.saved(), time));
+            return 0;
+        }
+        long clusterId = Long.parseUnsignedLong(manifest.clusterId(), 16);
+        RevisionEstimate estimate = seen.at(time, clusterId, List.of(), Sighting.of(manifest));
+        notes.accept(estimate.text());
+        return estimate.revision();
+    }
+
+    private static String older(String name, Instant saved, Instant time) {
+        return "%s is from %s, %s before that time; later changes are not in it"
+                .formatted(name, PointInTime.text(saved), DurationText.rough(Duration.between(saved, time)));
+    }
+}
