@@ -194,6 +194,13 @@ final class Clients implements AutoCloseable {
         interval = CALM;
     }
 
+    /** Keeps the writers busy for {@code time}, whether their writes work or not. */
+    void hurry(Duration time) throws InterruptedException {
+        interval = BUSY;
+        Thread.sleep(time);
+        interval = CALM;
+    }
+
     /** Writers stop when they see the revision fall, and go on after a repair. */
     void release() {
         held = false;

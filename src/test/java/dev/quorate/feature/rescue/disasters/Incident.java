@@ -75,6 +75,9 @@ final class Incident {
         lab.type("status");
         for (Fault fault : lab.scenario().faults()) {
             apply(fault);
+            if (fault.kind() == Kind.FULL_DISK) {
+                clients.hurry(TO_SETTLE); // etcd notices it when its database grows
+            }
             Thread.sleep(fault.restarted() || fault.kind() == Kind.EXPIRY ? TO_SETTLE : BETWEEN_FAULTS);
         }
     }
