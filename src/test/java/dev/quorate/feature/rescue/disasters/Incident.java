@@ -38,6 +38,7 @@ final class Incident {
     private final Clients clients;
     private final Map<Kind, Set<String>> affected = new EnumMap<>(Kind.class);
     private final Map<String, Map<Path, Content>> earlier = new HashMap<>();
+    private final Set<String> inBackup = new HashSet<>();
     private final Set<String> damagedLogs = new HashSet<>();
     private final Set<String> damagedDatabases = new HashSet<>();
     private final Map<String, Long> databaseRevisions = new HashMap<>();
@@ -66,6 +67,7 @@ final class Incident {
         clients.awaitWrites();
         copyForRollBacks();
         if (lab.scenario().backup()) {
+            clients.writes().forEach(write -> inBackup.add(write.key()));
             assertThat(lab.type("snapshot save").status()).as("snapshot save").isZero();
         }
         if (lab.scenario().layout().longLog()) {
@@ -205,7 +207,7 @@ final class Incident {
         }
     }
 
-    /** The acknowledged writes that lie in an undamaged log or database on a host that can be reached. */
+    /** The acknowledged writes that lie in the backup, or in an undamaged log or database on a host that can be reached. */
     Set<String> onUndamagedFiles() throws IOException {
         Set<String> logged = new HashSet<>();
         long stored = 0;
@@ -215,7 +217,7 @@ final class Incident {
             }
             stored = Math.max(stored, databaseRevisions.getOrDefault(member, 0L));
         }
-        Set<String> keys = new TreeSet<>();
+        Set<String> keys = new TreeSet<>(inBackup);
         for (Write write : clients.writes()) {
             if (!write.stray() && (write.revision() <= stored || logged.contains(write.key()))) {
                 keys.add(write.key());

@@ -108,7 +108,7 @@ final class Operator {
             Matcher otherwise = IF_LOG_IS_GONE.matcher(effect);
             return otherwise.find() && follow(otherwise.group(1), effect);
         }
-        if (line.contains(" FILE")
+        if ((line + effect).contains(" FILE")
                 || (line.startsWith("host facts") && incident.present().isEmpty())) {
             return false; // there is no other snapshot, and no host that could answer
         }

@@ -220,7 +220,6 @@ final class Rules {
     /** Nothing of {@code advice} can be done here. That is right only if what it asks for is all that can help. */
     void judgeEnd(String advice) throws IOException, InterruptedException {
         require(1, advice.contains("FILE"), "nothing can be done with the advice " + advice);
-        require(1, !lab.scenario().backup(), "the advice overlooks the snapshot: " + advice);
         Optional<String> serving = writeEverywhere().keySet().stream().findFirst();
         Set<String> present = serving.isPresent() ? clients.readAt(serving.get()) : Set.of();
         require(2, present.containsAll(undamaged), "undamaged files have writes, but the advice is " + advice);
