@@ -104,7 +104,7 @@ record MemberFiles(Path root, Scenario.Storage storage) {
         return keys;
     }
 
-    /** The files of this name on the host, wherever data may have been moved. */
+    /** The files of this name on the host, wherever data may have been moved. etcd itself renames a damaged raft snapshot. */
     List<Path> named(Path name) throws IOException {
         List<Path> found = new ArrayList<>();
         for (Path top : Stream.concat(
@@ -121,7 +121,7 @@ record MemberFiles(Path root, Scenario.Storage storage) {
             for (Path entry : list(path, "")) {
                 collect(entry, name, found);
             }
-        } else if (path.endsWith(name)) {
+        } else if (path.endsWith(name) || path.endsWith(name + ".broken")) {
             found.add(path);
         }
     }
