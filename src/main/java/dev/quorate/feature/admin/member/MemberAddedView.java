@@ -15,8 +15,13 @@ import java.util.stream.Collectors;
 /**
  * @param name of the new member
  * @param peerUrls as they were given
+ * @param release whose wording is used unless {@code --compat} names one
  */
-record MemberAddedView(Added added, String name, String peerUrls) implements View {
+record MemberAddedView(Added added, String name, String peerUrls, Compat release) implements View {
+
+    MemberAddedView(Added added, String name, String peerUrls) {
+        this(added, name, peerUrls, Compat.AUTO);
+    }
 
     @Override
     public Tree tree() {
@@ -35,7 +40,8 @@ record MemberAddedView(Added added, String name, String peerUrls) implements Vie
     /** Includes the settings that the new member's etcd must be started with, in shell syntax. */
     @Override
     public void lines(LineSink out) {
-        boolean learner = added.member().learner() && out.compat().since(Compat.V3_6);
+        Compat wording = out.compat() == Compat.AUTO ? release : out.compat();
+        boolean learner = added.member().learner() && wording.since(Compat.V3_6);
         out.line(
                 "Member %16x added %sto cluster %16x",
                 added.member().id(),

@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.member;
 
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Membership;
 import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.kernel.command.Argument;
@@ -11,8 +13,11 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.Compat;
 import dev.quorate.session.Connections;
+import dev.quorate.session.Reply;
 import dev.quorate.session.view.HexIds;
+import java.time.Duration;
 import java.util.List;
 
 /** The commands {@code member …}. */
@@ -41,11 +46,15 @@ public final class MemberCommands implements CommandGroup {
             Flag.value("peer-urls", ValueTypes.ENDPOINTS.named("urls"), "", "comma-separated peer URLs of the member");
     private static final Flag<Boolean> LEARNER = Flag.bool("learner", "adds it without a vote until it is promoted");
 
+    private static final Duration VERSION_PATIENCE = Duration.ofSeconds(5);
+
     private final Connections connections;
     private final MemberFinder finder;
     private final VoteGuard guard;
+    private final boolean asEtcdctl;
 
-    public MemberCommands(Connections connections) {
+    public MemberCommands(Connections connections, boolean asEtcdctl) {
+        this.asEtcdctl = asEtcdctl;
         this.connections = connections;
         this.finder = new MemberFinder(connections);
         this.guard = new VoteGuard(connections);
@@ -102,8 +111,22 @@ public final class MemberCommands implements CommandGroup {
         PeerUrls urls = PeerUrls.parse(line.get(PEER_URLS));
         boolean learner = line.get(LEARNER);
         guard.beforeAdding(line, line.get(NEW_NAME), learner, urls);
-        var added = new MemberAddedView(membership().add(urls, learner), line.get(NEW_NAME), line.get(PEER_URLS));
+        Compat release = asEtcdctl && learner ? releaseOfServers() : Compat.AUTO;
+        var added =
+                new MemberAddedView(membership().add(urls, learner), line.get(NEW_NAME), line.get(PEER_URLS), release);
         line.print(HexIds.ofMembers(added, line.hex()));
+    }
+
+    /** Scripts expect the wording of the etcdctl that came with their etcd. */
+    private Compat releaseOfServers() throws InterruptedException {
+        List<Reply<EndpointStatus>> replies = connections.onEach(
+                connections.client().endpoints(),
+                VERSION_PATIENCE,
+                (client, at) -> client.maintenance().status(at));
+        boolean newer = replies.stream()
+                .flatMap(reply -> reply.value().flatMap(status -> EtcdVersion.parse(status.version())).stream())
+                .anyMatch(version -> version.atLeast(new EtcdVersion(3, 6, 0)));
+        return newer ? Compat.V3_6 : Compat.V3_5;
     }
 
     private void remove(Invocation line) throws InterruptedException {

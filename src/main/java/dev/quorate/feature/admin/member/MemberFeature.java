@@ -13,7 +13,7 @@ public record MemberFeature(SharedServices shared, SnapshotTaker snapshots) impl
     @Override
     public List<CommandGroup> commands() {
         return List.of(
-                new MemberCommands(shared.connections()),
+                new MemberCommands(shared.connections(), EtcdctlMode.isOn(shared.environment())),
                 new LeaderCommands(shared.connections(), EtcdctlMode.isOn(shared.environment())),
                 new ReplaceCommands(shared.memberChanges(snapshots)));
     }
