@@ -133,6 +133,17 @@ class KeptStreamsE2E {
     }
 
     @Test
+    void aTransactionReadsTheFilesOfItsCaller() throws Exception {
+        String output = handedOver("", """
+            mkdir other; echo -n wrong >value; cd other; echo -n right >value; ln -s /dev/stdin link
+            printf '\\nput read --from-file value\\n\\n\\n' | q txn >/dev/null
+            printf '\\nput read --from-file link\\n\\n\\n' | q txn 2>&1 | grep -o 'QUORATE_PERSIST=0'; e get read
+            """);
+
+        assertThat(output).isEqualTo("QUORATE_PERSIST=0\nread\nright\n");
+    }
+
+    @Test
     void parallelLinesGetTheirOwnAnswersAndAreAllRecorded() throws Exception {
         assertThat(handedOver("", """
             for caller in $(seq 12); do

@@ -11,16 +11,54 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** Opens a file that an operator names. It may be a named pipe, and opening one blocks until another process writes to it. */
 public final class NamedFile {
 
     private static final int PATIENCE_SECONDS = 3;
 
+    private static final int MOST_LINKS = 40;
+
+    /** The directory in {@code /proc} of the process that named the file, if that is another one. */
+    private static final ScopedValue<Path> CALLER = ScopedValue.newInstance();
+
     private NamedFile() {}
+
+    /** Runs {@code work}, whose files are named by the process with the directory {@code process} in {@code /proc}. */
+    public static <T> T namedBy(Path process, Supplier<T> work) {
+        return ScopedValue.where(CALLER, process).call(work::get);
+    }
+
+    /** Whether {@code file} is another one in each process, as {@code /dev/stdin} and {@code /dev/fd/63} are. */
+    public static boolean belongsToProcess(Path file) throws IOException {
+        Path step = file;
+        for (int links = 0; links < MOST_LINKS; links++) {
+            Path folder = step.resolveSibling(".").toRealPath();
+            if (folder.startsWith("/proc") || step.startsWith("/proc/self")) {
+                return true;
+            }
+            if (!Files.isSymbolicLink(step)) {
+                return false;
+            }
+            step = folder.resolve(Files.readSymbolicLink(step));
+        }
+        return false;
+    }
 
     /** @throws IOException also if {@code file} is a pipe that nobody writes to */
     public static InputStream open(Path file) throws IOException {
+        if (!CALLER.isBound()) {
+            return openHere(file);
+        }
+        Path callers = CALLER.get().resolve("cwd").resolve(file);
+        if (belongsToProcess(callers)) {
+            throw new IOException("a kept process cannot read it; run this line with QUORATE_PERSIST=0");
+        }
+        return openHere(callers);
+    }
+
+    private static InputStream openHere(Path file) throws IOException {
         if (!Files.readAttributes(file, BasicFileAttributes.class).isOther()) {
             return Files.newInputStream(file);
         }

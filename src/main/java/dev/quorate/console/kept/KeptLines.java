@@ -1,5 +1,6 @@
 package dev.quorate.console.kept;
 
+import dev.quorate.base.environment.NamedFile;
 import dev.quorate.console.line.ParsedLine;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Decides which lines a kept process runs: short ones that need nothing of the launcher's process but its streams. */
@@ -40,9 +40,6 @@ public final class KeptLines {
             "endpoint health",
             "endpoint hashkv");
 
-    /** These name another file in each process. */
-    private static final Pattern OF_A_PROCESS = Pattern.compile("/proc/.*|/dev/(fd/.*|std.*|tty)");
-
     private KeptLines() {}
 
     /** Whether any line of {@code command} may run in a kept process. */
@@ -58,8 +55,10 @@ public final class KeptLines {
         if (usesDirectory(files, session, caller) && !caller.sharesDirectory()) {
             return Admission.OTHER;
         }
-        if (!files.stream().allMatch(KeptLines::isOrdinary)) {
-            return Admission.NEVER;
+        for (Path file : files) {
+            if (!Files.isRegularFile(file) || NamedFile.belongsToProcess(file)) {
+                return Admission.NEVER;
+            }
         }
         return line.command().effectOf().apply(line) == Effect.READS ? Admission.READS : Admission.CHANGES;
     }
@@ -71,12 +70,14 @@ public final class KeptLines {
         return line.given(ConsoleFlags.LIVE) || (!line.command().repeatable() && !once);
     }
 
-    /** Whether the line starts a program, or changes the logging of the whole JVM. */
+    /** Whether the line starts a program, has a request that may name any file, or changes the logging of the whole JVM. */
     private static boolean usesProcess(ParsedLine line, Session session, Caller caller) {
         return line.pipeline().target().isPresent()
                 || session.options().debug()
                 || caller.arguments().stream()
-                        .anyMatch(word -> word.equals("--debug") || word.contains(Secrecy.FROM_KEYCHAIN));
+                        .anyMatch(word -> word.equals("--debug")
+                                || word.contains(Secrecy.FROM_KEYCHAIN)
+                                || word.contains(" --from-file"));
     }
 
     private static List<Path> files(ParsedLine line, Session session, Caller caller) {
@@ -107,12 +108,5 @@ public final class KeptLines {
                 .map(Path::of);
         return Stream.of(files.stream(), sockets, homes).flatMap(paths -> paths).anyMatch(path -> !path.isAbsolute())
                 || caller.arguments().stream().skip(1).anyMatch(word -> word.startsWith("@"));
-    }
-
-    private static boolean isOrdinary(Path file) {
-        return Files.isRegularFile(file)
-                && !OF_A_PROCESS
-                        .matcher(file.toAbsolutePath().normalize().toString())
-                        .matches();
     }
 }

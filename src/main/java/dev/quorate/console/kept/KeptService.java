@@ -1,5 +1,6 @@
 package dev.quorate.console.kept;
 
+import dev.quorate.base.environment.NamedFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.ParsedLine;
@@ -50,7 +51,9 @@ final class KeptService implements Slot.Service {
                 int status = ExitCode.ERROR.status();
                 try (files) {
                     link.ask(admission.message());
-                    status = link.isInterrupted() ? ExitCode.INTERRUPTED.status() : prepared.run();
+                    status = link.isInterrupted()
+                            ? ExitCode.INTERRUPTED.status()
+                            : NamedFile.namedBy(caller.process(), prepared::run);
                 } finally {
                     end(status, loan, link);
                 }
