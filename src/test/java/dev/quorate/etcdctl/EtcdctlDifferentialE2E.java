@@ -2,6 +2,7 @@ package dev.quorate.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.KeptProcesses;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;
@@ -77,7 +78,7 @@ class EtcdctlDifferentialE2E {
         @Override
         Run start(List<String> words, Map<String, String> environment, byte[] input) throws IOException {
             List<String> command = new ArrayList<>();
-            command.add(Path.of("scripts", "quorate").toAbsolutePath().toString());
+            command.add(BuiltProgram.PROGRAM);
             command.addAll(words.getFirst().equals(OFFLINE) ? words.subList(1, words.size()) : words);
             var builder = new ProcessBuilder(command);
             builder.environment().putAll(environment);

@@ -68,6 +68,14 @@ final class OperatorHost {
                 .isEqualTo("/app/db/host\n10.0.0.5\n");
     }
 
+    /** Needs the cluster of {@link #playReadme}. Its lines go through one kept process in a private directory. */
+    void useKeptProcess() {
+        String lines = "export QUORATE_PERSIST=1m; quorate put kept 1; quorate get kept; ";
+
+        assertThat(run(lines + "cd /tmp/quorate-kept-*; ls | wc -l; wc -l <1; stat -c '%U %a' .; rm -r $PWD"))
+                .isEqualTo("OK\nkept\n1\n2\n2\n" + USER + " 700\n");
+    }
+
     private List<String> ssh(String script) {
         return List.of(
                 "ssh", "-t", "-F", hosts.sshConfig().toString(), USER + "@" + HOST, "export LANG=C.UTF-8; " + script);

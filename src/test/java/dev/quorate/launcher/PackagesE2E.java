@@ -45,6 +45,7 @@ class PackagesE2E {
         assertThat(host.asRoot("dpkg -L quorate"))
                 .contains("bash-completion/completions/quorate", "zsh/vendor-completions/_quorate", "jline.txt");
         host.playReadme();
+        host.useKeptProcess();
         assertThat(host.asRoot("dpkg -r quorate >/dev/null; ls /usr/bin /usr/lib"))
                 .doesNotContain("quorate");
     }
@@ -69,6 +70,7 @@ class PackagesE2E {
                 .containsOnlyOnce("Error: ")
                 .containsOnlyOnce("curl: ");
         host.playReadme();
+        host.useKeptProcess();
     }
 
     @Test
@@ -86,6 +88,7 @@ class PackagesE2E {
         assertThat(said).contains("Installed quorate 1.0.0 as " + folder.resolve("a prefix/bin/quorate"));
         assertThat(host.run(CACHED + "quorate --version")).isEqualTo("quorate 1.0.0\n");
         host.playReadme();
+        host.useKeptProcess();
         assumeTrue(
                 run("git", "-C", CHECKOUT.toString(), "status", "--porcelain").isEmpty(), "the clone differs");
         assertThat(Files.mismatch(jar, CHECKOUT.resolve("target/quorate/quorate.jar")))
