@@ -511,8 +511,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     'recover certificates')
-        flags=(--file --new-ca --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
+        flags=(--file --new-ca --without --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--without=live' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     'recover assess')
         flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env)

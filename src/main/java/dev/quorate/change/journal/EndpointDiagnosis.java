@@ -34,7 +34,8 @@ public record EndpointDiagnosis(RecordWarnings records) {
             found = Diagnosis.of(ClusterCondition.SPLIT, flags);
         }
         if (result instanceof ClusterState state && found.condition() != ClusterCondition.SPLIT) {
-            found = QuotaUse.addTo(withFallenRevision(found, state, flags, asked), state, quotas, flags);
+            found = QuotaUse.addTo(
+                    withSeen(withFallenRevision(found, state, flags, asked), state, flags), state, quotas, flags);
         }
         Optional<String> unfinished = records.unfinishedRecovery();
         return unfinished.isPresent()
@@ -48,6 +49,14 @@ public record EndpointDiagnosis(RecordWarnings records) {
                 .flatMap(leader -> records.fallenRevision(leader.header(), asked))
                 .map(reason -> found.refinedTo(
                         ClusterCondition.OLDER_DATA, List.of(reason), List.of(Diagnosis.closerCheck(flags))))
+                .orElse(found);
+    }
+
+    private Diagnosis withSeen(Diagnosis found, ClusterState state, String flags) {
+        Instant now = records.clock().instant();
+        return records.cluster()
+                .flatMap(home -> SeenDiagnosis.of(home, state, now))
+                .map(seen -> seen.addTo(found, flags, now))
                 .orElse(found);
     }
 }

@@ -68,7 +68,7 @@ public record RecordWarnings(QuorateHome home, Sessions sessions, SizeLog sizes,
     }
 
     /** Empty if the line names endpoints, which may be those of another cluster. */
-    private Optional<ClusterHome> cluster() {
+    Optional<ClusterHome> cluster() {
         Session session = sessions.current();
         return session.cluster()
                 .filter(_ -> session.layers().line().find(SettingName.ENDPOINTS).isEmpty())

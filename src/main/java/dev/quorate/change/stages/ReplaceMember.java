@@ -7,6 +7,7 @@ import dev.quorate.change.node.HostNeeds;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
@@ -14,6 +15,7 @@ import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.step.host.CheckHost;
 import dev.quorate.change.step.member.CheckRejoin;
 import dev.quorate.change.step.member.CheckRoomToJoin;
+import dev.quorate.change.step.member.DisarmStaleAlarm;
 import dev.quorate.change.step.member.ParkDataDirectory;
 import dev.quorate.change.step.member.RemoveMember;
 import dev.quorate.change.step.member.ReportAlarms;
@@ -68,13 +70,16 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
     @Override
     public List<Stage> plan(OperationContext cluster) {
         List<Stage> stages = stages(cluster, List.of());
-        if (stages.isEmpty() || !JoinedMembers.of(cluster.home()).has(member.name())) {
+        if (stages.isEmpty()) {
             return stages;
         }
-        JoiningMember leaving = new JoiningMember(cluster.layout(old, State.NEW).node());
-        Step check = new CheckRejoin(leaving, cluster.etcd(cluster.currentBut(member.name())));
-        Step alarms = new ReportAlarms(cluster.etcd(cluster.currentBut(member.name())));
-        return Stage.sequence(List.of(Stage.of(check)), stages, List.of(Stage.of(alarms)));
+        RunningCluster others = cluster.etcd(cluster.currentBut(member.name()));
+        Step check =
+                new CheckRejoin(new JoiningMember(cluster.layout(old, State.NEW).node()), others);
+        return Stage.sequence(
+                List.of(Stage.of(check).onlyIf(JoinedMembers.of(cluster.home()).has(member.name()))),
+                stages,
+                List.of(Stage.of(new DisarmStaleAlarm(member.name(), others)), Stage.of(new ReportAlarms(others))));
     }
 
     /**

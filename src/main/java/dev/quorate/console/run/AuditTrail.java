@@ -1,6 +1,9 @@
 package dev.quorate.console.run;
 
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.change.view.PlanHash;
 import dev.quorate.console.line.ParsedLine;
 import dev.quorate.console.line.SafeText;
 import dev.quorate.kernel.command.ChangeTarget;
@@ -12,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Records command lines in the audit log. */
@@ -57,15 +61,31 @@ public final class AuditTrail {
                     start, new Recorded(cluster, AuditEvent.of(AuditEvent.Kind.START, shown, List.of()), 0), error);
         }
         int status = 1;
+        List<String> notes = List.of();
         try {
             work.run();
             status = 0;
         } catch (Exception e) {
             status = statusOf(e);
+            notes = reads ? List.of() : whyAPlanFailed(line, e);
             throw e;
         } finally {
-            record(start, new Recorded(cluster, AuditEvent.of(kind, shown, List.of()), status), error);
+            record(start, new Recorded(cluster, AuditEvent.of(kind, shown, notes), status), error);
         }
+    }
+
+    /** Only for commands that run a plan: the errors of others may quote values. */
+    private static List<String> whyAPlanFailed(ParsedLine line, Exception thrown) {
+        if (!(thrown instanceof OperatorException failed)
+                || !line.command().flags().contains(PlanHash.APPROVE)
+                || failed.failure().refusal() == Refusal.NOT_CONFIRMED) {
+            return List.of();
+        }
+        Failure failure = failed.failure();
+        return Stream.concat(
+                        Stream.of("error: " + failure.what()),
+                        Stream.ofNullable(failure.hint()).map(hint -> "hint: " + hint))
+                .toList();
     }
 
     private static int statusOf(Exception thrown) {

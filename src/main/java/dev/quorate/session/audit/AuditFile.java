@@ -36,6 +36,22 @@ public record AuditFile(Path path) {
         return damaged.get();
     }
 
+    /** The entries in the last {@code bytes} of the newest file, in the order in which they ended; none if it cannot be read. */
+    public List<AuditEntry> last(int bytes) {
+        try (RandomAccessFile log = new RandomAccessFile(path.toFile(), "r")) {
+            byte[] end = new byte[(int) Math.min(log.length(), bytes)];
+            log.seek(log.length() - end.length);
+            log.readFully(end);
+            ObjectMapper json = new ObjectMapper();
+            return new String(end, StandardCharsets.ISO_8859_1)
+                    .lines()
+                    .flatMap(line -> parse(json, line).stream())
+                    .toList();
+        } catch (IOException _) {
+            return List.of(); // a console without a home has no log
+        }
+    }
+
     /**
      * Checks the hash chain.
      *

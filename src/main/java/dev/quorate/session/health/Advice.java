@@ -1,5 +1,9 @@
 package dev.quorate.session.health;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
 /**
  * Something to do.
  *
@@ -18,6 +22,14 @@ public record Advice(String command, String effect, boolean further) {
     /** The same, as a further step after the advice before it. */
     public Advice afterwards() {
         return new Advice(command, effect, true);
+    }
+
+    /** {@code steps} without repetitions, each after the one before it. */
+    public static List<Advice> inOrder(List<Advice> steps) {
+        Map<String, Advice> distinct = new LinkedHashMap<>();
+        steps.forEach(step ->
+                distinct.putIfAbsent(step.action(), new Advice(step.command, step.effect, !distinct.isEmpty())));
+        return List.copyOf(distinct.values());
     }
 
     /** The command, or else what a person must do. */

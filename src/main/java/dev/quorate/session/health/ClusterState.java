@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -26,9 +27,10 @@ import java.util.stream.Stream;
  * @param members sorted by name; members that have never started come last
  * @param decides whether a read that needs a quorum succeeded; empty if none was tried
  * @param strangers the session's endpoints that answer for another cluster
+ * @param heard the IDs of members that do not answer here, but send messages to one that does; see {@link PeerTraffic}
  */
 public record ClusterState(
-        long clusterId, List<MemberState> members, Optional<Boolean> decides, List<Endpoint> strangers)
+        long clusterId, List<MemberState> members, Optional<Boolean> decides, List<Endpoint> strangers, Set<Long> heard)
         implements ProbeResult {
 
     /**
@@ -46,6 +48,15 @@ public record ClusterState(
         this(clusterId, members, decides, List.of());
     }
 
+    public ClusterState(
+            long clusterId, List<MemberState> members, Optional<Boolean> decides, List<Endpoint> strangers) {
+        this(clusterId, members, decides, strangers, Set.of());
+    }
+
+    ClusterState hearing(Set<Long> ids) {
+        return new ClusterState(clusterId, members, decides, strangers, ids);
+    }
+
     /** Says so if the endpoints belong to several clusters: clients then get different data, depending on the endpoint. */
     public Optional<String> split() {
         String others = strangers.stream().map(Endpoint::authority).collect(Collectors.joining(", "));
@@ -60,9 +71,22 @@ public record ClusterState(
         return members.stream().anyMatch(member -> member.role() == Role.PROXY);
     }
 
-    /** Whether the quorum proves that members serve which do not answer here. Nothing is known about any of those. */
+    /** Whether every member that is not healthy here may serve all the same. */
     public boolean partlyHidden() {
-        return quorum() && !votes().present();
+        return members.stream().anyMatch(this::hides)
+                && members.stream().allMatch(member -> member.healthy() || hides(member));
+    }
+
+    /** Whether {@code member} does not answer here, and may serve all the same. Only a leader hears from all members. */
+    public boolean hides(MemberState member) {
+        if (member.role() != Role.UNREACHABLE || !quorum()) {
+            return false;
+        }
+        if (heard.isEmpty()) {
+            return !votes().present();
+        }
+        return heard.contains(member.member().id())
+                || leader().filter(MemberState::healthy).isEmpty();
     }
 
     /** The votes as far as they can be seen from here. */

@@ -133,11 +133,16 @@ public record Diagnosis(ClusterCondition condition, Severity severity, List<Stri
         return steps().stream().map(Advice::action).collect(Collectors.joining(", then "));
     }
 
+    /** For programs: that of a finding, or {@code none}. */
+    public String severityWord() {
+        return healthy() && severity == Severity.NOTE ? "none" : severity.word();
+    }
+
     /** The same fields in the output of every command. */
     public Tree tree() {
         return Tree.fields()
                 .put("condition", condition.word())
-                .put("severity", healthy() && severity == Severity.NOTE ? "none" : severity.word())
+                .put("severity", severityWord())
                 .put("next", next())
                 .build();
     }

@@ -22,6 +22,8 @@ public final class HealthProbe {
     private static final ProbeTimeouts TIME =
             new ProbeTimeouts(Duration.ofMillis(1000), Duration.ofMillis(1400), Duration.ofMillis(1900));
 
+    private static final Duration FOR_METRICS = Duration.ofMillis(400);
+
     private final Sessions sessions;
     private final Connections connections;
     private final SizeLog sizes;
@@ -51,7 +53,7 @@ public final class HealthProbe {
         if (client.isEmpty()) {
             return Optional.of(new SeenHealth.LogIn());
         }
-        ProbeResult look = ClusterProbe.look(client.get(), TIME);
+        ProbeResult look = PeerTraffic.addTo(ClusterProbe.look(client.get(), TIME), client.get(), FOR_METRICS);
         if (look instanceof ClusterState state) {
             sizes.add(state);
         }

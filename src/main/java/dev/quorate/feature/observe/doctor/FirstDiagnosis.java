@@ -14,6 +14,7 @@ import dev.quorate.session.health.DiagnosedCluster;
 import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberQuotas;
+import dev.quorate.session.health.PeerTraffic;
 import dev.quorate.session.health.ProbeResult;
 import dev.quorate.session.health.ProbeTimeouts;
 import java.util.Map;
@@ -43,7 +44,10 @@ record FirstDiagnosis(SharedServices shared, DiagnosedCluster.Source recover) {
     }
 
     private DiagnosedCluster withoutHosts(EtcdClient client) throws InterruptedException {
-        ProbeResult result = ClusterProbe.look(client, ProbeTimeouts.within(timeouts()));
+        ProbeResult result = PeerTraffic.addTo(
+                ClusterProbe.look(client, ProbeTimeouts.within(timeouts())),
+                client,
+                timeouts().dial());
         if (!(result instanceof ClusterState state)) {
             return new DiagnosedCluster(shared.diagnosis().of(result, Map.of()), Optional.empty(), MemberHashes.NONE);
         }

@@ -16,6 +16,7 @@ import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberQuotas;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Metrics;
+import dev.quorate.session.health.PeerTraffic;
 import dev.quorate.session.health.ProbeResult;
 import dev.quorate.session.health.ProbeTimeouts;
 import dev.quorate.session.health.SizeLog;
@@ -105,7 +106,8 @@ public final class ClusterStatus {
         ProbeResult look = ClusterProbe.look(client, ProbeTimeouts.within(timeouts));
         Duration taken = Duration.ofNanos(System.nanoTime() - start);
         requireTold(look);
-        return switch (look) {
+        return switch (PeerTraffic.addTo(
+                look, client, timeForDetails(timeouts, taken).multipliedBy(2))) {
             case ProbeResult.Nothing nothing ->
                 new SilentReport(cluster, nothing.replies(), diagnosis.of(nothing, Map.of()));
             case ClusterState state -> {

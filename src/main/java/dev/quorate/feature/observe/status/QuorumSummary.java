@@ -16,7 +16,7 @@ final class QuorumSummary {
         if (state.behindProxy()) {
             return "quorum: the cluster has a leader; a gRPC proxy hides its members";
         }
-        if (votes.present()) {
+        if (votes.present() && !state.partlyHidden()) {
             return "quorum: " + counted(votes) + "; " + room(votes);
         }
         if (state.quorum()) {

@@ -21,6 +21,9 @@ sealed interface StatusReport permits MembersReport, SilentReport {
         if (!found.healthy()) {
             lines.add(found.severity().word() + ": " + found.condition().text());
         }
+        found.reasons().stream()
+                .filter(reason -> !reason.startsWith("warning: "))
+                .forEach(reason -> lines.add("  " + reason));
         if (!found.next().isEmpty()) {
             lines.add("next: " + found.next());
         }

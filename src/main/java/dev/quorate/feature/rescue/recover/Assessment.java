@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  */
 record Assessment(ClusterEvidence evidence, ClusterCondition condition, List<String> reasons, List<Advice> advice) {
 
+    /** Begins the notes of the audit log that are advice. */
+    static final String RECOMMENDED = "recommended: ";
+
     Assessment {
         reasons = List.copyOf(reasons);
         advice = List.copyOf(advice);
@@ -45,7 +48,7 @@ record Assessment(ClusterEvidence evidence, ClusterCondition condition, List<Str
                 .filter(member -> conditionOf(member) != MemberCondition.SERVES)
                 .map(member -> member.name() + ": " + conditionOf(member).text());
         Diagnosis found = diagnosis();
-        Stream<String> recommended = found.steps().stream().map(step -> "recommended: " + step.text());
+        Stream<String> recommended = found.steps().stream().map(step -> RECOMMENDED + step.text());
         return AuditEvent.of(
                 AuditEvent.Kind.ASSESSMENT,
                 found.condition().text(),

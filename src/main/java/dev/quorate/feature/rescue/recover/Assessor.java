@@ -214,12 +214,36 @@ final class Assessor {
     }
 
     private Optional<Assessment> certificates(ClusterCondition condition, List<String> reasons) {
+        String without = anyHostAnswers() ? new RebuildAdvice(evidence).without() : "";
         Advice advice = members.onHosts(
-                "recover certificates" + evidence.scope(),
+                "recover certificates" + evidence.scope() + without,
                 "puts valid certificates and their CA on all hosts; " + Advice.NOTHING_LOST);
         return reasons.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Assessment(evidence, condition, reasons, List.of(advice)));
+                : Optional.of(new Assessment(
+                        evidence,
+                        condition,
+                        reasons,
+                        Stream.concat(Stream.of(advice), afterCertificates().stream())
+                                .toList()));
+    }
+
+    private boolean anyHostAnswers() {
+        return evidence.members().stream().anyMatch(member -> member.host().isPresent());
+    }
+
+    /** What is still needed when the certificates are valid and the members that can start are started. */
+    private List<Advice> afterCertificates() {
+        if (!anyHostAnswers() || !evidence.created()) {
+            return List.of();
+        }
+        List<Advice> rest = evidence.quorum() || evidence.votesAtBest().present()
+                ? members.steps(evidence.members(MemberCondition::needsData))
+                : new LostQuorum(evidence, members).assess().advice();
+        return Stream.concat(
+                        rest.stream().limit(1).map(Advice::afterwards),
+                        rest.stream().skip(1))
+                .toList();
     }
 
     private Optional<Assessment> serving() {

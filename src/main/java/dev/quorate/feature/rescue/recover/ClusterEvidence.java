@@ -13,6 +13,7 @@ import dev.quorate.session.health.SizeLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,6 +54,10 @@ record ClusterEvidence(
         Optional<UnknownCluster> unknown,
         Optional<UnfinishedRecovery> recovery) {
 
+    /** Of these, nothing shows that the member is down. */
+    private static final Set<MemberCondition> UNANSWERED =
+            Set.of(MemberCondition.SILENT, MemberCondition.HOST_SILENT, MemberCondition.RUNS);
+
     ClusterEvidence {
         endpoints = List.copyOf(endpoints);
         members = List.copyOf(members);
@@ -90,7 +95,10 @@ record ClusterEvidence(
     }
 
     MemberCondition conditionOf(MemberEvidence member) {
-        return member.condition(clusterId());
+        MemberCondition found = member.condition(clusterId());
+        boolean hidden = state.filter(seen -> member.state().filter(seen::hides).isPresent())
+                .isPresent();
+        return hidden && UNANSWERED.contains(found) ? MemberCondition.UNSEEN : found;
     }
 
     List<MemberEvidence> members(Predicate<MemberCondition> condition) {

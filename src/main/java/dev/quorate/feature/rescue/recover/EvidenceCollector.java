@@ -25,6 +25,7 @@ import dev.quorate.session.Reply;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.PeerTraffic;
 import dev.quorate.session.health.ProbeResult;
 import dev.quorate.session.health.ProbeTimeouts;
 import dev.quorate.session.health.SizeLog;
@@ -322,7 +323,10 @@ final class EvidenceCollector {
         ExecutorService thread = Daemons.perTask("endpoints");
         try {
             Future<List<EndpointEvidence>> each = thread.submit(() -> each(client, timeouts));
-            ProbeResult together = ClusterProbe.afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real());
+            ProbeResult together = PeerTraffic.addTo(
+                    ClusterProbe.afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real()),
+                    client,
+                    timeouts.dial());
             ServingEvidence serving = together instanceof ClusterState state && state.quorum()
                     ? ServingEvidence.of(client, assessed.settings(), state)
                     : ServingEvidence.NONE;

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Judges a cluster without a quorum: whether it comes back by itself, from what is left, or only from a snapshot. */
 record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
@@ -169,11 +170,13 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
                 .flatMap(member -> members.repairOwner(member).stream())
                 .toList();
         if (!owners.isEmpty()) {
-            return assessment(ClusterCondition.MISCONFIGURED, owners);
+            return assessment(ClusterCondition.MISCONFIGURED, Advice.inOrder(owners));
         }
+        Stream<Advice> repairs = members.steps(evidence.members(MemberCondition::needsData)).stream();
         return assessment(
                 ClusterCondition.STOPPED,
-                List.of(new Advice(members.up(), "starts what is stopped; " + Advice.NOTHING_LOST)));
+                Advice.inOrder(Stream.concat(Stream.of(members.startStopped()), repairs)
+                        .toList()));
     }
 
     private Assessment lost(MemberEvidence survivor, Quorum atBest) {

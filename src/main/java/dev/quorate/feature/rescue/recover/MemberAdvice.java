@@ -3,6 +3,8 @@ package dev.quorate.feature.rescue.recover;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.Role;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +19,7 @@ record MemberAdvice(ClusterEvidence evidence) {
     Advice of(MemberEvidence member, MemberCondition condition) {
         String name = member.name();
         return switch (condition) {
-            case SERVES, REFUSES, STOPPED -> start(member);
+            case SERVES, REFUSES, UNSEEN, STOPPED -> start(member);
             case NO_LEADER, RUNS ->
                 member.misconfigured()
                         ? new Advice(
@@ -42,13 +44,38 @@ record MemberAdvice(ClusterEvidence evidence) {
                         "only if the host of " + name + " is gone for good; else start it again; "
                                 + Advice.NOTHING_LOST);
             case SILENT ->
-                evidence.unknown().isPresent() && !evidence.hosts()
-                        ? evidence.unknown().get().checkHosts()
-                        : new Advice(
-                                "",
-                                "start etcd on the host of %s; only if that is gone for good, run member remove %s"
-                                        .formatted(name, name + evidence.context()));
+                member.state().filter(state -> state.role() == Role.UNSTARTED).isPresent()
+                        ? new Advice(
+                                "member remove " + name + evidence.context(),
+                                "it was added and has never started; if you still want it, start it instead; "
+                                        + Advice.NOTHING_LOST)
+                        : silent(name);
         };
+    }
+
+    private Advice silent(String name) {
+        return evidence.unknown().isPresent() && !evidence.hosts()
+                ? evidence.unknown().get().checkHosts()
+                : new Advice(
+                        "",
+                        "start etcd on the host of %s; only if that is gone for good, run member remove %s"
+                                .formatted(name, name + evidence.context()));
+    }
+
+    /** The repairs of all {@code broken} members: first those that only need a start, as the others may need their votes. */
+    List<Advice> steps(List<MemberEvidence> broken) {
+        return Advice.inOrder(broken.stream()
+                .sorted(Comparator.comparing(evidence::conditionOf))
+                .map(member -> of(member, evidence.conditionOf(member)))
+                .toList());
+    }
+
+    /** Advice to start the stopped members. It says so if {@code cluster up} will fail for others. */
+    Advice startStopped() {
+        List<MemberEvidence> others =
+                evidence.members(condition -> condition.needsData() || condition == MemberCondition.HOST_SILENT);
+        String rest = others.isEmpty() ? "" : ", and ends with an error about " + MemberEvidence.names(others);
+        return new Advice(up(), "starts what is stopped" + rest + "; " + Advice.NOTHING_LOST);
     }
 
     /** A repair would write a new log to the mount point, and the disk would hide it later. */
@@ -64,7 +91,7 @@ record MemberAdvice(ClusterEvidence evidence) {
     }
 
     /** What the log says to do, if the member ended by itself and its last words are known. */
-    private Advice start(MemberEvidence member) {
+    Advice start(MemberEvidence member) {
         if (member.diskFull()) {
             return new Advice(
                     "", "make room on the host of %s, then %s; %s".formatted(member.name(), up(), Advice.NOTHING_LOST));
@@ -72,7 +99,7 @@ record MemberAdvice(ClusterEvidence evidence) {
         return member.known()
                 .map(line -> known(member.name(), line))
                 .or(() -> repairOwner(member))
-                .orElseGet(() -> new Advice(up(), "starts what is stopped; " + Advice.NOTHING_LOST));
+                .orElseGet(this::startStopped);
     }
 
     /** Empty unless {@code member} is down and has data that another user owns. */

@@ -15,7 +15,8 @@ enum MemberCondition {
     NOT_LISTED("not in the member list"),
     UNREADABLE("files cannot be read"),
     HOST_SILENT("host unreachable"),
-    SILENT("unreachable");
+    SILENT("unreachable"),
+    UNSEEN("not seen from here");
 
     private final String text;
 
@@ -33,7 +34,12 @@ enum MemberCondition {
 
     /** Whether it can take part in a quorum of the cluster again with the data that it has. */
     boolean canVote() {
-        return this == SERVES || this == REFUSES || this == NO_LEADER || this == RUNS || this == STOPPED;
+        return this == SERVES
+                || this == REFUSES
+                || this == NO_LEADER
+                || this == RUNS
+                || this == STOPPED
+                || this == UNSEEN;
     }
 
     /** Whether it needs a copy of the data of the others. */

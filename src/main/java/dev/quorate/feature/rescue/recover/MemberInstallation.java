@@ -40,6 +40,11 @@ record MemberInstallation(
                 ended ? ownerRepair(node) : Optional.empty());
     }
 
+    /** Whether nothing on its host keeps etcd from starting. */
+    boolean canRun() {
+        return version.isPresent() && portHolders.isEmpty() && ownerRepair.isEmpty();
+    }
+
     /** Data that was restored, copied or defragmented by hand often belongs to root. */
     private static Optional<ShellCommand> ownerRepair(Node node) throws InterruptedException {
         Optional<FileAccess.Owner> owner =

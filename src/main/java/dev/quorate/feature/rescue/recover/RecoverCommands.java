@@ -9,10 +9,9 @@ import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueType;
-import dev.quorate.session.audit.Auditor;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -31,15 +30,15 @@ final class RecoverCommands implements CommandGroup {
             "the archive to write (default: in this directory, named after the cluster and the time)");
 
     private final AssessedClusters clusters;
-    private final EvidenceCollector collector;
+    private final Assessments assessments;
     private final EvidenceArchive archive;
-    private final Auditor auditor;
+    private final Clock clock;
 
-    RecoverCommands(AssessedClusters clusters, EvidenceCollector collector, EvidenceArchive archive, Auditor auditor) {
+    RecoverCommands(AssessedClusters clusters, Assessments assessments, EvidenceArchive archive, Clock clock) {
         this.clusters = clusters;
-        this.collector = collector;
+        this.assessments = assessments;
         this.archive = archive;
-        this.auditor = auditor;
+        this.clock = clock;
     }
 
     @Override
@@ -75,7 +74,7 @@ final class RecoverCommands implements CommandGroup {
 
     private CommandSpec.Builder command(String words, String summary) {
         return CommandSpec.named(words, summary)
-                .explainedBy(line -> clusters.with(line, collector::of))
+                .explainedBy(line -> clusters.with(line, assessments.collector()::of))
                 .group("Recovery")
                 .arguments(ClusterChoice.NAME)
                 .flags(ClusterChoice.FILE, UnknownCluster.HOSTS, UnknownCluster.SSH_USER, UnknownCluster.UNIT)
@@ -83,9 +82,7 @@ final class RecoverCommands implements CommandGroup {
     }
 
     private void assess(Invocation line) throws Exception {
-        Instant start = auditor.clock().instant();
-        Assessment assessment = clusters.with(line, cluster -> Assessor.of(collector.of(cluster)));
-        auditor.recordIfPossible(start, assessment.evidence().cluster(), assessment.event(), 0);
+        Assessment assessment = clusters.with(line, assessments::of);
         line.print(new AssessmentView(assessment));
         if (!assessment.diagnosis().healthy()) {
             throw OperatorException.of(ExitCode.ERROR, assessment.evidence().cluster() + " is not healthy");
@@ -96,7 +93,7 @@ final class RecoverCommands implements CommandGroup {
         Path file = clusters.with(line, cluster -> {
             Path target = line.get(TO).orElseGet(() -> named(cluster)).toAbsolutePath();
             EvidenceArchive.requireNew(target);
-            archive.save(cluster, Assessor.of(collector.of(cluster)), target);
+            archive.save(cluster, assessments.of(cluster), target);
             return target;
         });
         line.print(new CollectedView(file));
@@ -104,6 +101,6 @@ final class RecoverCommands implements CommandGroup {
 
     private Path named(AssessedCluster cluster) {
         String name = cluster.name().replaceAll("[^A-Za-z0-9._-]", "-");
-        return Path.of(name + "-" + TIME.format(auditor.clock().instant()) + ".tar.gz");
+        return Path.of(name + "-" + TIME.format(clock.instant()) + ".tar.gz");
     }
 }

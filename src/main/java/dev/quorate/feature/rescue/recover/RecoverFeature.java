@@ -5,6 +5,7 @@ import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.session.audit.AuditFile;
 import dev.quorate.session.health.DiagnosedCluster;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ public record RecoverFeature(SharedServices shared, Function<String, Optional<La
     public List<CommandGroup> commands() {
         AssessedClusters clusters = new AssessedClusters(shared);
         return List.of(
-                new RecoverCommands(clusters, collector(), archive(), shared.auditor()),
+                new RecoverCommands(clusters, assessments(), archive(), shared.clock()),
                 new RunbookCommands(),
                 new TimelineCommands(shared.home(), shared.sessions(), shared.clock()));
     }
@@ -38,11 +39,15 @@ public record RecoverFeature(SharedServices shared, Function<String, Optional<La
 
     /** The diagnosis that {@code recover} makes of the cluster that the session is connected to. */
     public DiagnosedCluster diagnose() throws InterruptedException {
-        ClusterEvidence evidence = new AssessedClusters(shared).inUse(collector()::of);
+        Assessment found = new AssessedClusters(shared).inUse(assessments()::of);
         return new DiagnosedCluster(
-                Assessor.of(evidence).diagnosis(),
-                evidence.state(),
-                evidence.serving().hashes());
+                found.diagnosis(),
+                found.evidence().state(),
+                found.evidence().serving().hashes());
+    }
+
+    private Assessments assessments() {
+        return new Assessments(collector(), new AuditFile(shared.home().audit()), shared.auditor());
     }
 
     private EvidenceArchive archive() {

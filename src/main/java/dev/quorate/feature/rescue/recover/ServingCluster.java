@@ -7,14 +7,13 @@ import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.health.Advice;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.QuotaUse;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,7 +47,7 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
         return found(
                 ClusterCondition.CORRUPT,
                 List.of(hashes.differ() ? hashes.text(state.members()) : "the alarm CORRUPT is raised"),
-                advice.isEmpty() ? List.of(withoutSuspect(hashes)) : advice);
+                advice.isEmpty() ? withoutSuspect(hashes) : Advice.inOrder(advice));
     }
 
     private List<String> outvoted(MemberHashes hashes) {
@@ -73,7 +72,15 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
                 .toList();
     }
 
-    private Advice withoutSuspect(MemberHashes hashes) {
+    /** A member that is down is repaired first, as its hash may decide. */
+    private List<Advice> withoutSuspect(MemberHashes hashes) {
+        List<MemberEvidence> stopped = evidence.members(MemberCondition.STOPPED::equals);
+        return stopped.isEmpty()
+                ? List.of(compareOrDisarm(hashes))
+                : Advice.inOrder(List.of(members.start(stopped.getFirst()), Diagnosis.closerCheck(evidence.scope())));
+    }
+
+    private Advice compareOrDisarm(MemberHashes hashes) {
         return !hashes.differ() && hashes.hashes().size() == state.members().size()
                 ? new Advice(
                         "alarm disarm" + evidence.context(),
@@ -83,26 +90,37 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
                         "it is not known which member is wrong: rebuild one that differs from the majority with recover member; if there is no majority, restore a snapshot");
     }
 
+    /** Defragmenting pauses one member after another, so members that are down come first. */
     private Optional<Assessment> full() {
         return state.raised(Alarm.Type.NOSPACE)
-                ? found(ClusterCondition.NO_SPACE, List.of(), List.of(QuotaUse.makeRoom(evidence.context())))
+                ? found(
+                        ClusterCondition.NO_SPACE,
+                        List.of(),
+                        Advice.inOrder(Stream.concat(
+                                        members.steps(broken()).stream(),
+                                        Stream.of(QuotaUse.makeRoom(evidence.context())))
+                                .toList()))
                 : Optional.empty();
     }
 
     /** What cannot be seen is not repaired, unless its host shows that it is down. */
     private Optional<Assessment> partlyHidden() {
-        Set<MemberCondition> unseen = Set.of(MemberCondition.SILENT, MemberCondition.HOST_SILENT, MemberCondition.RUNS);
-        List<MemberEvidence> others = evidence.members(condition -> condition != MemberCondition.SERVES);
-        if (!state.partlyHidden() || !others.equals(evidence.members(unseen::contains))) {
+        List<MemberEvidence> unseen = evidence.members(MemberCondition.UNSEEN::equals);
+        if (unseen.isEmpty() || !broken().isEmpty()) {
             return Optional.empty();
         }
         return found(
                 ClusterCondition.PARTLY_HIDDEN,
-                List.of("a read that needs a quorum has succeeded"),
-                List.of(new Advice(
-                        "",
-                        "to check " + MemberEvidence.names(others)
-                                + ", name endpoints of them that can be reached from here")));
+                List.of(
+                        state.votes().present()
+                                ? "the members that answer get messages from others"
+                                : "a read that needs a quorum has succeeded"),
+                Diagnosis.of(ClusterCondition.PARTLY_HIDDEN, evidence.context()).advice());
+    }
+
+    private List<MemberEvidence> broken() {
+        return evidence.members(
+                condition -> condition != MemberCondition.SERVES && condition != MemberCondition.UNSEEN);
     }
 
     private Optional<Assessment> fullDisk() {
@@ -118,7 +136,7 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
     }
 
     private Optional<Assessment> degraded() {
-        List<MemberEvidence> broken = evidence.members(condition -> condition != MemberCondition.SERVES);
+        List<MemberEvidence> broken = broken();
         if (broken.isEmpty()) {
             return Optional.empty();
         }
@@ -131,11 +149,7 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
         return found(
                 damaged ? ClusterCondition.DAMAGED_MEMBER : ClusterCondition.DEGRADED,
                 removedWithData(),
-                broken.stream()
-                        .sorted(Comparator.comparing(evidence::conditionOf))
-                        .map(member -> members.of(member, evidence.conditionOf(member)))
-                        .distinct()
-                        .toList());
+                members.steps(broken));
     }
 
     /** A member that is started with force-new-cluster removes the others, even if they have writes that it lacks. */

@@ -188,7 +188,7 @@ class RecoverIT {
         Files.writeString(configuration, usual + "force-new-cluster: true\n");
         host.services().restart("etcd");
         new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofSeconds(1))
-                .until(() -> run("recover").output().contains("or: recover member etcd2"));
+                .until(() -> run("recover").output().contains("then: recover member etcd2"));
         Files.writeString(configuration, usual);
 
         assertThat(type("recover member etcd1 --yes; recover member etcd2 --yes; recover; get kept"))

@@ -14,7 +14,7 @@ final class MemberDownCheck implements DoctorCheck {
         for (MemberState member : cluster.state().members()) {
             if (member.role() == Role.UNREACHABLE) {
                 String why = member.failure().map(Failure::what).orElse("it does not answer");
-                if (cluster.state().partlyHidden()) {
+                if (cluster.state().hides(member)) {
                     findings.note(
                             member.name(),
                             "it may serve, but cannot be seen from here: " + why,

@@ -14,7 +14,10 @@ final class QuorumMarginCheck implements DoctorCheck {
                 + " are needed";
         if (!cluster.state().quorum()) {
             findings.blocker("no quorum, nothing can be written: " + counted, "recover");
-        } else if (votes.present() && votes.unhealthy() > 0 && votes.tolerance() == 0) {
+        } else if (votes.present()
+                && !cluster.state().partlyHidden()
+                && votes.unhealthy() > 0
+                && votes.tolerance() == 0) {
             findings.warning("one more failure stops the cluster: " + counted, "recover");
         }
     }

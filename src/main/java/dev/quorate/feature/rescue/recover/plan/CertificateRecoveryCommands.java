@@ -37,7 +37,7 @@ public final class CertificateRecoveryCommands implements CommandGroup {
                 .details("""
     Issues what has expired or is missing, renews an expired CA, and puts the certificates and the CA of this \
     machine on every host. Members that still do not answer are restarted together, others one at a time and \
-    only if their CA has changed. No data is touched.
+    only if their CA has changed. No data is touched. If too few members have their data for a quorum, none is started.
     With --new-ca, members keep valid certificates of the old CA, and its clients keep working. Members on new hosts get \
     certificates of the new CA, which their clients must trust.
     If the command is interrupted, run it again.
@@ -47,7 +47,7 @@ public final class CertificateRecoveryCommands implements CommandGroup {
                 .effect(Effect.DISRUPTS)
                 .changes(choice::target)
                 .arguments(ClusterChoice.NAME)
-                .flags(ClusterChoice.FILE, NEW_CA)
+                .flags(ClusterChoice.FILE, NEW_CA, RecoveryCommands.WITHOUT)
                 .flags(
                         PassphraseFlags.FILE,
                         PassphraseFlags.ENVIRONMENT,
@@ -60,6 +60,7 @@ public final class CertificateRecoveryCommands implements CommandGroup {
     private void recover(Invocation line) throws Exception {
         KnownCluster cluster = choice.cluster(line);
         new ClusterCertificates(cluster.spec()).requireUsed();
+        line.get(RecoveryCommands.WITHOUT).forEach(cluster::member);
         boolean adds = addsAuthority(line, cluster);
         if (adds) {
             shared.operations().run(line, cluster, new AddAuthority(RecoverCertificates.NAME));
@@ -76,7 +77,11 @@ public final class CertificateRecoveryCommands implements CommandGroup {
 
     private void repair(Invocation line, KnownCluster cluster, boolean added) throws Exception {
         var recovery = new RecoverCertificates(
-                line.get(NEW_CA), added, shared.passphrases().once(line), shared.clock());
+                line.get(NEW_CA),
+                added,
+                line.get(RecoveryCommands.WITHOUT),
+                shared.passphrases().once(line),
+                shared.clock());
         recovery.requireSigner(cluster);
         shared.operations().run(line, cluster, recovery);
         if (!line.dryRun() && (cluster.home().isAdopted() || line.get(NEW_CA))) {

@@ -12,6 +12,7 @@ import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.certificate.IssueCertificates;
+import dev.quorate.change.step.member.AwaitHealthy;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -32,8 +33,10 @@ import java.util.stream.Collectors;
  *
  * @param newAuthority whether the operator wants the CA of this machine even if all members work with another
  * @param added whether it follows {@link AddAuthority}, with which the operator has agreed to it
+ * @param without the members whose hosts need not answer
  */
-record RecoverCertificates(boolean newAuthority, boolean added, PassphraseSource passphrases, Clock clock)
+record RecoverCertificates(
+        boolean newAuthority, boolean added, List<String> without, PassphraseSource passphrases, Clock clock)
         implements ClusterOperation {
     static final String NAME = "recover certificates";
 
@@ -49,7 +52,7 @@ record RecoverCertificates(boolean newAuthority, boolean added, PassphraseSource
 
     @Override
     public boolean succeedsWithout(NodeSpec member) {
-        return added;
+        return added || without.contains(member.name());
     }
 
     @Override
@@ -90,6 +93,7 @@ record RecoverCertificates(boolean newAuthority, boolean added, PassphraseSource
         KnownCluster cluster = context.cluster();
         CertificateInstallation installation = CertificateInstallation.ofAll(
                 context, ClientSettings.authority(cluster.spec(), context.pki()), () -> awaited(cluster));
+        List<NodeLayout> able = StartableMembers.ifQuorum(context);
         return List.of(
                 checkAuthority(context),
                 Stage.of(new StoreStep(
@@ -101,10 +105,21 @@ record RecoverCertificates(boolean newAuthority, boolean added, PassphraseSource
                 installation.distribute(),
                 installation.record(),
                 installation.restartSilent(),
-                installation.start(),
-                installation.afterDistribution(Stage.of(context.awaitHealthy())),
-                installation.restartAfterRepair(),
-                installation.afterDistribution(installation.check()));
+                only(able, installation.start()),
+                installation.afterDistribution(able.isEmpty() ? Stage.NONE : Stage.of(context.awaitHealthy(able))),
+                only(able, installation.restartAfterRepair()),
+                only(able, installation.afterDistribution(installation.check())));
+    }
+
+    private static Stage only(List<NodeLayout> members, Stage stage) {
+        List<String> names =
+                members.stream().map(layout -> layout.member().name()).toList();
+        return new Stage(
+                stage.title(),
+                stage.order(),
+                stage.steps().stream()
+                        .filter(step -> names.contains(step.target()))
+                        .toList());
     }
 
     /** If all members work with another CA, the one on this machine is out of date, and would lock their clients out. */
@@ -152,6 +167,11 @@ record RecoverCertificates(boolean newAuthority, boolean added, PassphraseSource
                     + " and a valid certificate that it signed");
         }
 
+        if (report.outcomes().stream()
+                .noneMatch(outcome -> outcome.step().title().equals(AwaitHealthy.TITLE))) {
+            line.note("too few members are left for a quorum, so none was started; next: recover "
+                    + cluster.spec().name());
+        }
         if (new AuthorityRotation(store, clock).isOpen()) {
             line.note("a rotation of the CA is unfinished: pki rotate-ca "
                     + cluster.spec().name());

@@ -48,7 +48,7 @@ final class RecoveryCommands implements CommandGroup {
             RecoveryRequest.DEFAULT_BUMP,
             "amount to add to the highest known revision, so that clients notice that the data was replaced; 0 for none");
 
-    private static final Flag<List<String>> WITHOUT = Flag.repeated(
+    static final Flag<List<String>> WITHOUT = Flag.repeated(
             "without",
             ValueTypes.TEXT.named("member").completing(CompletionKind.HOST),
             "leaves out a member whose host is gone");

@@ -14,7 +14,7 @@ diagnosis:
   severity: blocker
   next: space recover
 revision: 9
-advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 18 more: version --cluster"
+advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 20 more: version --cluster"
 leader: etcd1
 members:
   - name: etcd1

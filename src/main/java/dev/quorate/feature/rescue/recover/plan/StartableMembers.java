@@ -1,0 +1,35 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.format.datadir.DataDirectory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the members that are worth waiting for after a repair that does not touch their data. */
+final class StartableMembers {
+
+    private StartableMembers() {}
+
+    /** The members that have data to start with; none if they are too few to elect a leader. */
+    static List<NodeLayout> ifQuorum(OperationContext cluster) {
+        List<NodeLayout> able = new ArrayList<>();
+        int voters = OperationContext.current(cluster.all()).size();
+        try {
+            for (NodeLayout layout : cluster.current()) {
+                Optional<DataDirectory> data = MemberData.of(layout.node()).filter(DataDirectory::startable);
+                if (data.isPresent()) {
+                    able.add(layout);
+                    voters = data.get().voters() > 0 ? data.get().voters() : voters;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new OperatorException(Failure.INTERRUPTION, e);
+        }
+        return able.size() > voters / 2 ? able : List.of();
+    }
+}

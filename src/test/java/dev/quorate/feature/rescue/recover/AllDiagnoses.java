@@ -1,0 +1,120 @@
+package dev.quorate.feature.rescue.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.Program;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.adapter.remote.ssh.SshQuestions;
+import dev.quorate.base.time.WorkingClock;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.session.health.ClusterCondition;
+import dev.quorate.session.health.ClusterHealth;
+import dev.quorate.session.health.Diagnosis;
+import dev.quorate.session.health.HealthProbe;
+import dev.quorate.testing.Waits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+
+/** Asks the prompt, {@code status}, {@code doctor} and {@code recover} about the cluster in use, and compares their answers. */
+record AllDiagnoses(Path home) {
+
+    /** The conditions that evidence from the hosts may make of one that the endpoints show. */
+    private static final Map<String, List<String>> MORE_EXACT = Map.of(
+            "degraded", List.of("corrupt"),
+            "no-quorum", List.of("stopped", "quorum-lost"),
+            "unknown", List.of("stopped", "quorum-lost", "certificates-expired"));
+
+    private record Answer(String condition, String severity, String next) {
+
+        static Answer of(JsonNode output) {
+            JsonNode fields = output.path("diagnosis");
+            return new Answer(
+                    fields.path("condition").asText(),
+                    fields.path("severity").asText(),
+                    fields.path("next").asText());
+        }
+    }
+
+    /** Waits until {@code recover} finds {@code condition}, and checks that the others agree. Returns the recommended steps. */
+    List<String> agreeOn(String condition, String severity) {
+        Program.Result recover = Waits.await(condition)
+                .until(
+                        () -> run("recover -w json"),
+                        result -> Answer.of(json(result)).condition().equals(condition));
+        Answer exact = Answer.of(json(recover));
+        Answer status = Answer.of(json(run("status -w json")));
+
+        assertThat(exact.severity()).as(recover.output()).isEqualTo(severity);
+        assertThat(recover.status()).isEqualTo(condition.equals("healthy") ? 0 : 1);
+        assertThat(status.severity()).as("status").isEqualTo(severity);
+        if (!status.condition().equals(condition)) {
+            assertThat(MORE_EXACT.get(status.condition()))
+                    .as(status.condition())
+                    .contains(condition);
+        }
+        assertThat(status.next()).isIn(exact.next(), "recover");
+        checkDoctor(exact, status);
+        checkPrompt(status);
+        return List.of(exact.next().split(", then "));
+    }
+
+    private void checkDoctor(Answer exact, Answer status) {
+        Program.Result doctor = run("doctor --period 1ms -w json");
+        if (status.condition().equals("unknown")) {
+            assertThat(doctor.status()).isEqualTo(2);
+            assertThat(String.join("\n", doctor.error())).contains(exact.next().split(", then "));
+            return;
+        }
+        assertThat(Answer.of(json(doctor))).as("doctor").isEqualTo(exact);
+        assertThat(doctor.status())
+                .as(doctor.output())
+                .isEqualTo(exact.severity().equals("blocker") ? 1 : 0);
+    }
+
+    private void checkPrompt(Answer status) {
+        var clock = new WorkingClock(Clock.systemUTC());
+        try (var shared = new SharedServices(
+                Map.of("QUORATE_HOME", home.toString()),
+                clock,
+                new GrpcClients(),
+                _ -> new char[0],
+                SshQuestions.nobody())) {
+            var probe =
+                    new HealthProbe(shared.sessions(), shared.connections(), shared.sizes(), shared.diagnosis()::of);
+            // The prompt gives members less time than commands do, and checks again every second.
+            Waits.await("the prompt").untilAsserted(() -> {
+                Diagnosis shown = probe.look().orElseThrow() instanceof ClusterHealth health
+                        ? health.diagnosis()
+                        : Diagnosis.of(ClusterCondition.UNKNOWN, "");
+                assertThat(new Answer(shown.condition().word(), shown.severityWord(), shown.next()))
+                        .isEqualTo(status);
+            });
+        }
+    }
+
+    private static JsonNode json(Program.Result result) {
+        try {
+            return new ObjectMapper().readTree(result.output());
+        } catch (IOException e) {
+            throw new AssertionError(result.toString(), e);
+        }
+    }
+
+    Program.Result run(String lines) {
+        return new Program(home).findingEtcd().run("-c", lines);
+    }
+
+    /** Runs {@code lines}, which must succeed. */
+    String type(String lines) {
+        Program.Result result = run(lines);
+        assertThat(result.status())
+                .as("%s%n%s%s", lines, result.output(), String.join("\n", result.error()))
+                .isZero();
+        return result.output() + String.join("\n", result.error());
+    }
+}
