@@ -30,8 +30,11 @@ public record Diagnosis(ClusterCondition condition, Severity severity, List<Stri
      * @param flags that other commands need to reach the same cluster, each with a space before it
      */
     public static Diagnosis of(ProbeResult result, String flags) {
-        return of(conditionOf(result), flags);
-    }
+        Diagnosis found = of(conditionOf(result), flags);
+// Room cannot be made before the members that are down have been repaired.
+boolean memberDown = result instanceof ClusterState state && state.members().stream().anyMatch(member -> !member.healthy() && !state.hides(member));
+return memberDown ? found.refinedTo(found.condition, List.of(), List.of(closerCheck(flags))) : found;
+}
 
     /** {@code condition}, with the advice that holds whatever the state of the hosts. */
     public static Diagnosis of(ClusterCondition condition, String flags) {

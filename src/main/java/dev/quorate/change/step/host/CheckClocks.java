@@ -25,7 +25,7 @@ import java.util.Optional;
 public record CheckClocks(String cluster, List<Host> hosts, Clock clock) implements CheckStep {
 
     private static final Duration WORTH_A_WARNING = Duration.ofSeconds(1);
-    private static final Duration TOO_MUCH = Duration.ofMinutes(1);
+    public static final Duration TOO_MUCH = Duration.ofMinutes(1);
     static final ShellCommand NOW = ShellCommand.reads("date", "+%s.%N");
 
     public CheckClocks {

@@ -35,7 +35,7 @@ public final class DoctorCommands implements CommandGroup {
                 .answeredByMembers()
                 .details("""
                     Begins with the diagnosis of recover.
-                        Checks votes, member lists, data hashes, alarms, space, leases, certificates and known bugs of the \
+                    Checks votes, member lists, data hashes, alarms, space, leases, certificates and known bugs of the \
                     versions in use, and applies etcd's Prometheus alert rules to the members' metrics. With a cluster \
                     file it also checks the hosts: connections between them, clocks, free disk space, differences from \
                     the file, a leftover force-new-cluster, and the age of snapshots. Changes nothing.

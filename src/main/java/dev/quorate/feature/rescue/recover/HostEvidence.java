@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover;
 
+import dev.quorate.change.step.host.CheckClocks;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.node.Node;
@@ -52,7 +53,11 @@ record HostEvidence(State service, long free, Duration ahead) {
         return knowsFree() && DiskRoom.isFull(free);
     }
 
-    boolean clockWrong() {
+    boolean clockFarOff() {
+return ahead.abs().compareTo(CheckClocks.TOO_MUCH) > 0;
+}
+
+boolean clockWrong() {
         return ahead.abs().compareTo(WRONG) > 0;
     }
 }

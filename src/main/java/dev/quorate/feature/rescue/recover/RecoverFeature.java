@@ -39,7 +39,7 @@ public record RecoverFeature(SharedServices shared, Function<String, Optional<La
 
     /** The diagnosis that {@code recover} makes of the cluster that the session is connected to. */
     public DiagnosedCluster diagnose() throws InterruptedException {
-        Assessment found = new AssessedClusters(shared).inUse(assessments()::of);
+        Assessment found = new AssessedClusters(shared).inUse(assessments()::asRoutine);
         return new DiagnosedCluster(
                 found.diagnosis(),
                 found.evidence().state(),

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover;
 
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.health.Advice;
@@ -25,7 +26,9 @@ record SecondAttempt(List<AuditEntry> log, Instant now) {
                 .flatMap(first ->
                         FailedRepair.of(first.command(), found.evidence().cluster(), log, now))
                 .filter(failed -> isAs(found, failed.since()) && (!failed.completed() || isAs(found, failed.before())))
-                .map(failed -> instead(found, failed))
+                // Without an error of its plan, a recovery was interrupted, and only its own line continues it.
+.filter(failed -> failed.error().isPresent() || found.condition() != ClusterCondition.RECOVERING)
+.map(failed -> instead(found, failed))
                 .orElse(found);
     }
 

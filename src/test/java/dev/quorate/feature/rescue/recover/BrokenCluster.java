@@ -152,7 +152,11 @@ final class BrokenCluster {
         return this;
     }
 
-    BrokenCluster servingOnFullDisk() {
+    BrokenCluster servingAhead(Duration time) {
+return add(Optional.of(status(1)), Optional.of(new HostEvidence(State.RUNNING, ROOM, time)), "", Optional.empty());
+}
+
+BrokenCluster servingOnFullDisk() {
         return add(Optional.of(status(1)), Optional.of(host(State.RUNNING, 0)), "", Optional.empty());
     }
 

@@ -2,6 +2,9 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.session.health.Diagnosis;
+import java.time.Duration;
+import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.Advice;
 import dev.quorate.session.health.ClusterCondition;
 import java.time.Instant;
@@ -30,7 +33,15 @@ class ClusterAdviceTest {
     }
 
     @Test
-    void replacesNoMemberThatOnlyCannotBeSeen() {
+void ratesAWrongClockAsDoctorDoes() {
+Diagnosis found = new BrokenCluster().serving().servingAhead(Duration.ofHours(1)).stopped(2, 9).assessment().diagnosis();
+
+assertThat(found.severity()).isEqualTo(Severity.BLOCKER);
+assertThat(found.next()).isEqualTo("cluster up prod, then correct the clock of etcd2, for example with NTP");
+}
+
+@Test
+void replacesNoMemberThatOnlyCannotBeSeen() {
         Assessment assessment =
                 new BrokenCluster().serving().off().off().deciding().assessment();
 

@@ -8,11 +8,11 @@ quorum:
   may_fail: 0
   missing: 0
 verdict: "quorum: 2 of 3 voting members healthy, 2 needed; no more may fail"
-next: space recover
+next: recover, then space recover
 diagnosis:
   condition: no-space
   severity: blocker
-  next: space recover
+  next: recover, then space recover
 revision: 9
 advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 20 more: version --cluster"
 leader: etcd1
