@@ -31,10 +31,11 @@ public record Diagnosis(ClusterCondition condition, Severity severity, List<Stri
      */
     public static Diagnosis of(ProbeResult result, String flags) {
         Diagnosis found = of(conditionOf(result), flags);
-// Room cannot be made before the members that are down have been repaired.
-boolean memberDown = result instanceof ClusterState state && state.members().stream().anyMatch(member -> !member.healthy() && !state.hides(member));
-return memberDown ? found.refinedTo(found.condition, List.of(), List.of(closerCheck(flags))) : found;
-}
+        // Room cannot be made before the members that are down have been repaired.
+        boolean memberDown = result instanceof ClusterState state
+                && state.members().stream().anyMatch(member -> !member.healthy() && !state.hides(member));
+        return memberDown ? found.refinedTo(found.condition, List.of(), List.of(closerCheck(flags))) : found;
+    }
 
     /** {@code condition}, with the advice that holds whatever the state of the hosts. */
     public static Diagnosis of(ClusterCondition condition, String flags) {

@@ -32,11 +32,14 @@ record Assessment(ClusterEvidence evidence, ClusterCondition condition, List<Str
                 .map(state -> QuotaUse.addTo(exact, state, evidence.serving().quotas(), evidence.context()))
                 .orElse(exact);
         for (MemberEvidence member : evidence.members()) {
-if (member.host().filter(HostEvidence::clockFarOff).isPresent()) {
-found = found.withRisk(Severity.BLOCKER, member.name() + ": certificates and leases do not work with its clock", new Advice("", "correct the clock of " + member.name() + ", for example with NTP"));
-}
-}
-boolean full = evidence.members().stream().anyMatch(MemberEvidence::diskFull);
+            if (member.host().filter(HostEvidence::clockFarOff).isPresent()) {
+                found = found.withRisk(
+                        Severity.BLOCKER,
+                        member.name() + ": certificates and leases do not work with its clock",
+                        new Advice("", "correct the clock of " + member.name() + ", for example with NTP"));
+            }
+        }
+        boolean full = evidence.members().stream().anyMatch(MemberEvidence::diskFull);
         return found.atLeast(full ? Severity.BLOCKER : Severity.NOTE)
                 .atLeast(evidence.recovery().isPresent() ? Severity.WARNING : Severity.NOTE);
     }

@@ -14,23 +14,23 @@ record Assessments(EvidenceCollector collector, AuditFile log, Auditor auditor) 
     private static final int LOG_BYTES = 1 << 20;
 
     Assessment of(AssessedCluster cluster) throws InterruptedException {
-return of(cluster, true);
-}
+        return of(cluster, true);
+    }
 
-/** For routine checks, of which only a fault belongs in the audit log. */
-Assessment asRoutine(AssessedCluster cluster) throws InterruptedException {
-return of(cluster, false);
-}
+    /** For routine checks, of which only a fault belongs in the audit log. */
+    Assessment asRoutine(AssessedCluster cluster) throws InterruptedException {
+        return of(cluster, false);
+    }
 
-private Assessment of(AssessedCluster cluster, boolean alwaysLogged) throws InterruptedException {
+    private Assessment of(AssessedCluster cluster, boolean alwaysLogged) throws InterruptedException {
         Instant start = auditor.clock().instant();
         Assessment found = Assessor.of(collector.of(cluster));
         if (!found.diagnosis().healthy()) {
             found = new SecondAttempt(log.last(LOG_BYTES), auditor.clock().instant()).after(found);
         }
         if (alwaysLogged || !found.diagnosis().healthy()) {
-auditor.recordIfPossible(start, found.evidence().cluster(), found.event(), 0);
-}
+            auditor.recordIfPossible(start, found.evidence().cluster(), found.event(), 0);
+        }
         Optional<ClusterState> state = found.evidence().state();
         if (cluster.known().isPresent() && cluster.unknown().isEmpty() && state.isPresent()) {
             SeenDiagnosis.keep(cluster.known().get().home(), state.get(), found.diagnosis(), start);

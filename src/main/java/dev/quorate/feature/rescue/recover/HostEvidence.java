@@ -1,10 +1,10 @@
 package dev.quorate.feature.rescue.recover;
 
-import dev.quorate.change.step.host.CheckClocks;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.step.host.CheckClocks;
 import dev.quorate.session.health.DiskRoom;
 import java.time.Clock;
 import java.time.Duration;
@@ -54,10 +54,10 @@ record HostEvidence(State service, long free, Duration ahead) {
     }
 
     boolean clockFarOff() {
-return ahead.abs().compareTo(CheckClocks.TOO_MUCH) > 0;
-}
+        return ahead.abs().compareTo(CheckClocks.TOO_MUCH) > 0;
+    }
 
-boolean clockWrong() {
+    boolean clockWrong() {
         return ahead.abs().compareTo(WRONG) > 0;
     }
 }

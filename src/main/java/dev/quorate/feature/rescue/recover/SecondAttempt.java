@@ -1,9 +1,9 @@
 package dev.quorate.feature.rescue.recover;
 
-import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.health.Advice;
+import dev.quorate.session.health.ClusterCondition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +27,8 @@ record SecondAttempt(List<AuditEntry> log, Instant now) {
                         FailedRepair.of(first.command(), found.evidence().cluster(), log, now))
                 .filter(failed -> isAs(found, failed.since()) && (!failed.completed() || isAs(found, failed.before())))
                 // Without an error of its plan, a recovery was interrupted, and only its own line continues it.
-.filter(failed -> failed.error().isPresent() || found.condition() != ClusterCondition.RECOVERING)
-.map(failed -> instead(found, failed))
+                .filter(failed -> failed.error().isPresent() || found.condition() != ClusterCondition.RECOVERING)
+                .map(failed -> instead(found, failed))
                 .orElse(found);
     }
 

@@ -39,7 +39,9 @@ class SpaceIT {
         try (EtcdCluster etcd = EtcdCluster.of(version).with(QUOTA).start()) {
             fill(etcd);
             assertThat(run(etcd, "status").output())
-                    .contains(" % full (", " of 4.2 MB at etcd1)", "blocker: out of space: writes are refused", "next: space recover");
+                    .contains(
+                            " % full (",
+                            " of 4.2 MB at etcd1)", "blocker: out of space: writes are refused", "next: space recover");
             assertThat(run(etcd, "space").output())
                     .contains("writes are refused: run space recover", "  /k ", " in 1 key", " times");
 

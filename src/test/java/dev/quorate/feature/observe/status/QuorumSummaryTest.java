@@ -72,14 +72,20 @@ class QuorumSummaryTest {
         check(
                 state,
                 "quorum: 2 of 3 voting members healthy, 2 needed; no more may fail",
-                ClusterCondition.NO_SPACE, "recover"); }
+                ClusterCondition.NO_SPACE,
+                "recover");
+    }
 
-@Test
-void advisesToMakeRoomIfAllMembersServe() throws Exception {
-ClusterState state = state(cluster(1).answering("m1", 1, 1, 9, "memberID:1 alarm:NOSPACE "));
+    @Test
+    void advisesToMakeRoomIfAllMembersServe() throws Exception {
+        ClusterState state = state(cluster(1).answering("m1", 1, 1, 9, "memberID:1 alarm:NOSPACE "));
 
-check(state, "quorum: 1 of 1 voting member healthy, 1 needed; no more may fail", ClusterCondition.NO_SPACE, "space recover");
-}
+        check(
+                state,
+                "quorum: 1 of 1 voting member healthy, 1 needed; no more may fail",
+                ClusterCondition.NO_SPACE,
+                "space recover");
+    }
 
     @Test
     void doesNotCountTheVotesOfAProxy() throws Exception {

@@ -153,10 +153,11 @@ final class BrokenCluster {
     }
 
     BrokenCluster servingAhead(Duration time) {
-return add(Optional.of(status(1)), Optional.of(new HostEvidence(State.RUNNING, ROOM, time)), "", Optional.empty());
-}
+        return add(
+                Optional.of(status(1)), Optional.of(new HostEvidence(State.RUNNING, ROOM, time)), "", Optional.empty());
+    }
 
-BrokenCluster servingOnFullDisk() {
+    BrokenCluster servingOnFullDisk() {
         return add(Optional.of(status(1)), Optional.of(host(State.RUNNING, 0)), "", Optional.empty());
     }
 

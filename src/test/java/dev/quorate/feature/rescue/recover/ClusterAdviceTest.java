@@ -2,11 +2,11 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.session.health.Diagnosis;
-import java.time.Duration;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.Advice;
 import dev.quorate.session.health.ClusterCondition;
+import dev.quorate.session.health.Diagnosis;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,15 +33,20 @@ class ClusterAdviceTest {
     }
 
     @Test
-void ratesAWrongClockAsDoctorDoes() {
-Diagnosis found = new BrokenCluster().serving().servingAhead(Duration.ofHours(1)).stopped(2, 9).assessment().diagnosis();
+    void ratesAWrongClockAsDoctorDoes() {
+        Diagnosis found = new BrokenCluster()
+                .serving()
+                .servingAhead(Duration.ofHours(1))
+                .stopped(2, 9)
+                .assessment()
+                .diagnosis();
 
-assertThat(found.severity()).isEqualTo(Severity.BLOCKER);
-assertThat(found.next()).isEqualTo("cluster up prod, then correct the clock of etcd2, for example with NTP");
-}
+        assertThat(found.severity()).isEqualTo(Severity.BLOCKER);
+        assertThat(found.next()).isEqualTo("cluster up prod, then correct the clock of etcd2, for example with NTP");
+    }
 
-@Test
-void replacesNoMemberThatOnlyCannotBeSeen() {
+    @Test
+    void replacesNoMemberThatOnlyCannotBeSeen() {
         Assessment assessment =
                 new BrokenCluster().serving().off().off().deciding().assessment();
 

@@ -76,9 +76,9 @@ class EveryAdviceTest {
             assertThat(exact.condition()).as("%s", found).isEqualTo(found.condition());
             assertThat(exact.severity()).isGreaterThanOrEqualTo(seen.severity());
             if (!seen.healthy() && !seen.next().startsWith("recover") && exact.condition() == seen.condition()) {
-assertThat(exact.next()).isEqualTo(seen.next());
-}
-assertThat(exact.healthy()).as("%s", found).isEqualTo(exact.steps().isEmpty());
+                assertThat(exact.next()).isEqualTo(seen.next());
+            }
+            assertThat(exact.healthy()).as("%s", found).isEqualTo(exact.steps().isEmpty());
         }
     }
 

@@ -37,7 +37,8 @@ final class CertificateExpiryCheck implements DoctorCheck {
     }
 
     private static void report(String member, String certificate, Duration left, Findings findings) {
-        String remedy = left.isNegative() ? "recover certificates" : "pki renew (for a CA: pki rotate-ca), then cluster up";
+        String remedy =
+                left.isNegative() ? "recover certificates" : "pki renew (for a CA: pki rotate-ca), then cluster up";
         if (left.toDays() < VERY_SOON) {
             findings.blocker(member, certificate + expires(left), remedy);
         } else if (left.toDays() < SOON) {
