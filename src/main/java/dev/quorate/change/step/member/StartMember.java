@@ -54,14 +54,17 @@ public final class StartMember extends InformedStep<StartMember.Found> {
         return node.name();
     }
 
-    /** Paused members go first: they are among those that a stopped one is compared with. */
+    /**
+     * All members of a stage are compared with the cluster before the first starts: those that it starts may need the votes of the
+     * others before they answer. A member that is refused goes last and is compared again, as paused ones have been resumed by then.
+     */
     @Override
     public int turn() throws InterruptedException {
-        if (node.joined() && cluster.isPresent()) {
-            return node.state() == State.PAUSED ? -1 : 0;
+        if (foresee().refusal().isEmpty()) {
+            return 0;
         }
-        foresee();
-        return super.turn();
+        inspect(); // uses up the result
+        return 1;
     }
 
     @Override

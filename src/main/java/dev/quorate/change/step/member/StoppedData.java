@@ -89,6 +89,6 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline) {
         return new StepState.Blocked(
                 "a majority of the members runs but does not answer, so their data cannot be compared with that of "
                         + node.name(),
-                "run it again when they answer, or stop them first");
+                "run it again when they answer; or stop them, and 'cluster up' starts all members together");
     }
 }
