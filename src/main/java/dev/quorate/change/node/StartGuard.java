@@ -23,7 +23,7 @@ public record StartGuard(Node node) {
     private static final String NEW = "((initial-cluster-state[:=] ?|INITIAL_CLUSTER_STATE=)\"?)new";
 
     private static final String CHECK =
-            "ls \"$0\" | grep -q '[.]wal$' || { echo \"not started: there is no write-ahead log in $0\" >&2; exit 1; }";
+            "ls \"$0\" | grep -q '[.]wal$' || { echo \"not started: there is no write-ahead log in $0; to start empty, delete $1 and run systemctl daemon-reload\" >&2; exit 1; }";
 
     /**
      * What is on the host.
@@ -48,9 +48,11 @@ public record StartGuard(Node node) {
         return """
             # Written by quorate. To start this member without data, delete this file and run systemctl daemon-reload.
             [Service]
-            ExecStartPre=+/bin/sh -c %s %s\
+            ExecStartPre=+/bin/sh -c %s %s %s\
             """.formatted(
-                ServiceUnit.word(CHECK), ServiceUnit.word(node.logDirectory().toString()));
+                        ServiceUnit.word(CHECK),
+                        ServiceUnit.word(node.logDirectory().toString()),
+                        ServiceUnit.word(dropIn().toString()));
     }
 
     /** @param files that may configure the member */

@@ -1,10 +1,12 @@
 package dev.quorate.change.stages;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.HostedCluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,11 +32,14 @@ class EmptyStartE2E {
 
             on(cluster, "etcd2", "systemctl stop etcd && rm -r /var/lib/etcd/member; ! systemctl start etcd");
             assertThat(on(cluster, "etcd2", "journalctl -u etcd -o cat -n 20"))
-                    .contains("not started: there is no write-ahead log in /var/lib/etcd/member/wal");
+                    .contains(
+                            "not started: there is no write-ahead log in /var/lib/etcd/member/wal",
+                            "delete /etc/systemd/system/etcd.service.d/quorate-data.conf");
             assertThat(on(cluster, "etcd2", "ls -A /var/lib/etcd")).isBlank();
             cluster.run("member replace etcd2 --yes");
             assertThat(cluster.run("cluster drift").output()).doesNotContain("would also");
 
+            letsAMemberJoinByHand(cluster);
             fencesTheHostsThatARecoveryLeavesOut(cluster);
 
             cluster.run("cluster down --yes");
@@ -53,6 +58,18 @@ class EmptyStartE2E {
         assertThat(cluster.run("cluster drift").output()).doesNotContain("would also");
         assertThat(on(cluster, "etcd2", "pgrep -x etcd")).isEqualTo(process);
         assertThat(on(cluster, "etcd2", "cat /etc/etcd/etcd.conf.yml")).contains("initial-cluster-state: existing");
+    }
+
+    private static void letsAMemberJoinByHand(HostedCluster cluster) {
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> cluster.run("member remove etcd3 --yes"));
+        on(cluster, "etcd3", "systemctl stop etcd && rm -r /var/lib/etcd/member");
+
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() ->
+                        cluster.run("member add etcd3 --yes --peer-urls https://" + cluster.address(3) + ":2380"));
+
+        assertThat(on(cluster, "etcd3", "systemctl start etcd && systemctl is-active etcd"))
+                .startsWith("active");
     }
 
     private static void fencesTheHostsThatARecoveryLeavesOut(HostedCluster cluster) {

@@ -6,7 +6,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
-/** Removes the drop-in of a {@link StartGuard} from a host that no longer has a member. */
+/** Removes the drop-in of a {@link StartGuard} from a host that no longer has a member, or whose member is to join again. */
 public record RemoveStartGuard(Node node) implements Step {
     @Override
     public String title() {

@@ -49,12 +49,14 @@ public final class MemberCommands implements CommandGroup {
     private static final Duration VERSION_PATIENCE = Duration.ofSeconds(5);
 
     private final Connections connections;
+    private final ManualStart start;
     private final MemberFinder finder;
     private final VoteGuard guard;
     private final boolean asEtcdctl;
 
-    public MemberCommands(Connections connections, boolean asEtcdctl) {
+    MemberCommands(Connections connections, boolean asEtcdctl, ManualStart start) {
         this.asEtcdctl = asEtcdctl;
+        this.start = start;
         this.connections = connections;
         this.finder = new MemberFinder(connections);
         this.guard = new VoteGuard(connections);
@@ -115,6 +117,7 @@ public final class MemberCommands implements CommandGroup {
         var added =
                 new MemberAddedView(membership().add(urls, learner), line.get(NEW_NAME), line.get(PEER_URLS), release);
         line.print(HexIds.ofMembers(added, line.hex()));
+        start.allow(line, urls);
     }
 
     /** Scripts expect the wording of the etcdctl that came with their etcd. */

@@ -13,7 +13,8 @@ public record MemberFeature(SharedServices shared, SnapshotTaker snapshots) impl
     @Override
     public List<CommandGroup> commands() {
         return List.of(
-                new MemberCommands(shared.connections(), EtcdctlMode.isOn(shared.environment())),
+                new MemberCommands(
+                        shared.connections(), EtcdctlMode.isOn(shared.environment()), new ManualStart(shared)),
                 new LeaderCommands(shared.connections(), EtcdctlMode.isOn(shared.environment())),
                 new ReplaceCommands(shared.memberChanges(snapshots)));
     }

@@ -1,0 +1,80 @@
+package dev.quorate.feature.admin.member;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.PeerUrls;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.step.member.RemoveStartGuard;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+
+/** After {@code member add}, the operator starts the member without data. If its host has a drop-in against that, it is removed. */
+record ManualStart(SharedServices shared) {
+    /** The member has been added by then, so a host that cannot be changed is only a warning. */
+    void allow(Invocation line, PeerUrls urls) {
+        Optional<String> context = shared.sessions().current().cluster();
+        if (context.filter(name -> Files.exists(new ClusterHome(shared.home().cluster(name)).identity()))
+                .isEmpty()) {
+            return;
+        }
+        try {
+            KnownCluster cluster = new ClusterChoice(shared.home(), shared.sessions()).current();
+            List<NodeSpec> hosts = cluster.spec().members().stream()
+                    .filter(member -> urls.list().stream().anyMatch(url -> member.isAt(new Endpoint(url).host())))
+                    .toList();
+            if (cluster.spec().service().hasUnits()
+                    && !hosts.isEmpty()
+                    && shared.operations()
+                                    .change(cluster, new RemoveDropIn(hosts), PlanListener.NONE)
+                                    .changes()
+                            > 0) {
+                line.note("it can now start without data; when it has joined, run 'cluster guard %s'"
+                        .formatted(cluster.spec().name()));
+            }
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            line.note(
+                    "warning: its host may refuse to start it without data, and then says in its journal what to delete: "
+                            + e.failure().what());
+        }
+    }
+
+    private record RemoveDropIn(List<NodeSpec> members) implements ClusterOperation {
+        @Override
+        public String name() {
+            return "member add";
+        }
+
+        @Override
+        public List<NodeSpec> hosts(ClusterSpec cluster) {
+            return members;
+        }
+
+        @Override
+        public List<Stage> plan(OperationContext cluster) {
+            return List.of(Stage.parallel(cluster.reached(), member -> new RemoveStartGuard(member.node())));
+        }
+
+        @Override
+        public Risk risk(PlanReport preview) {
+            return ClusterUp.asShown(preview);
+        }
+    }
+}
