@@ -51,7 +51,7 @@ public final class QuorateApplication {
         this.launch = launch;
         this.shutdown = shutdown;
         this.shared = program.shared();
-        this.console = program.console().forLine(launch.arguments());
+        this.console = program.console();
     }
 
     public static void main(String[] arguments) {

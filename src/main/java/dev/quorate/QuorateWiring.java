@@ -52,10 +52,9 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
         SnapshotFeature snapshots = new SnapshotFeature(shared);
         StatusFeature status = new StatusFeature(shared, snapshots::lastSaved);
         Jobs jobs = new Jobs(shared::sessions, questions, clock);
-        return new QuorateWiring(
-                shared,
-                new ConsoleWiring(
-                        shared, questions, features(shared, snapshots, status, jobs), status::versions, jobs));
+        var console =
+                new ConsoleWiring(shared, questions, features(shared, snapshots, status, jobs), status::versions, jobs);
+        return new QuorateWiring(shared, console.forLine(start.arguments()));
     }
 
     /** The features, in the order in which help lists their commands. */
