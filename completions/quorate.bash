@@ -417,8 +417,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--data-dir=directory' '--wal-dir=directory' '--name=' '--initial-cluster=' '--initial-cluster-token=' '--initial-advertise-peer-urls=' '--bump-revision=' '--initial-memory-map-size=' '1=live')
         ;;
     'snapshot follow')
-        flags=(--every --keep --within --forget)
-        kinds=('--every=' '--keep=' '--within=' '1=directory')
+        flags=(--every --keep --within --name --forget)
+        kinds=('--every=' '--keep=' '--within=' '--name=' '1=directory')
         ;;
     'snapshot hashkv')
         flags=(--rev)
@@ -461,8 +461,8 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'snapshot schedule')
         words=(status remove)
-        flags=(--file --sudo-password-file --sudo-password-env --every --keep --within --directory --upload --keep-uploaded --rclone-config --login-file --member --approve)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--every=' '--keep=' '--within=' '--directory=' '--upload=' '--keep-uploaded=' '--rclone-config=file' '--login-file=file' '--member=live' '--approve=' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --every --keep --within --directory --upload --keep-uploaded --rclone-config --login-file --continuous --package --member --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--every=' '--keep=' '--within=' '--directory=' '--upload=' '--keep-uploaded=' '--rclone-config=file' '--login-file=file' '--package=file' '--member=live' '--approve=' '1=live')
         ;;
     'snapshot schedule status')
         flags=(--file --sudo-password-file --sudo-password-env)

@@ -93,6 +93,7 @@ public final class BuiltProgram {
         builder.environment().put("QUORATE_HOME", home.resolve("quorate").toString());
         builder.environment().put("HOME", home.toString());
         builder.environment().remove("SSH_AUTH_SOCK");
+        builder.environment().remove(S3Server.CA_VARIABLE);
         if (Files.exists(home.resolve("hosts"))) {
             builder.environment().put("QUORATE_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + home.resolve("hosts"));
         }

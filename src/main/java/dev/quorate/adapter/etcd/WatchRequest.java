@@ -5,9 +5,21 @@ package dev.quorate.adapter.etcd;
  * @param previous whether events include the key and value before the change
  * @param progressNotify whether to report etcd's progress, as answers without events, while nothing changes
  * @param onlyDeletions whether etcd leaves out the events of puts
+ * @param littleMemory whether answers of a few megabytes already come in fragments, which take etcd longer
  */
 public record WatchRequest(
-        KeyRange range, long startRevision, boolean previous, boolean progressNotify, boolean onlyDeletions) {
+        KeyRange range,
+        long startRevision,
+        boolean previous,
+        boolean progressNotify,
+        boolean onlyDeletions,
+        boolean littleMemory) {
+
+    /** A request for which speed matters more than memory. */
+    public WatchRequest(
+            KeyRange range, long startRevision, boolean previous, boolean progressNotify, boolean onlyDeletions) {
+        this(range, startRevision, previous, progressNotify, onlyDeletions, false);
+    }
 
     /** A request for events of all types. */
     public WatchRequest(KeyRange range, long startRevision, boolean previous, boolean progressNotify) {
@@ -15,6 +27,10 @@ public record WatchRequest(
     }
 
     public WatchRequest withStartRevision(long revision) {
-        return new WatchRequest(range, revision, previous, progressNotify, onlyDeletions);
+        return new WatchRequest(range, revision, previous, progressNotify, onlyDeletions, littleMemory);
+    }
+
+    public WatchRequest withLittleMemory() {
+        return new WatchRequest(range, startRevision, previous, progressNotify, onlyDeletions, true);
     }
 }

@@ -219,7 +219,7 @@ public final class BackupPlace implements AutoCloseable {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     location() + " has no continuous backup",
-                    "name a place that snapshot follow writes to, or a snapshot file");
+                    "name a place that snapshot follow writes to; for a single snapshot, fetch it first with snapshot copy");
         }
     }
 

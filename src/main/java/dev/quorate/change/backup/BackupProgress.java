@@ -5,6 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.format.changes.BackupPosition;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.Tree;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,22 +23,9 @@ import java.util.stream.Stream;
 public record BackupProgress(String place, Optional<BackupPosition> position, Duration lag, Optional<String> problem) {
 
     /** Reads the end of the backup in {@code place}. A place that cannot be read is a problem, not a failure. */
-    public static BackupProgress of(ContinuousBackups backups, String place, Clock clock) throws InterruptedException {
-        Instant asked = clock.instant();
-        try (BackupPlace opened = backups.open(place)) {
-            Optional<SeriesEnd> end = opened.end();
-            if (end.isEmpty()) {
-                return unreadable(place, "it has no change file that can be read");
-            }
-            Duration lag = Duration.between(end.get().position().complete(), asked);
-            Optional<String> problem = end.get()
-                    .problem()
-                    .or(() -> stopped(end.get(), lag, FollowerPace.in(place)))
-                    .or(() -> opened.newest()
-                            .filter(series -> !series.reachesItsEnd())
-                            .map(_ -> "its newest snapshot or a change file after it is missing"));
-            return new BackupProgress(
-                    place, end.map(SeriesEnd::position), lag.isNegative() ? Duration.ZERO : lag, problem);
+    static BackupProgress of(ContinuousBackups backups, String place, Clock clock) throws InterruptedException {
+        try {
+            return backups.quickly(place, opened -> of(opened, place, clock.instant()));
         } catch (OperatorException e) {
             if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
                 throw e;
@@ -46,7 +34,22 @@ public record BackupProgress(String place, Optional<BackupPosition> position, Du
         }
     }
 
-    static BackupProgress unreadable(String place, String reason) {
+    private static BackupProgress of(BackupPlace opened, String place, Instant asked) throws InterruptedException {
+        Optional<SeriesEnd> end = opened.end();
+        if (end.isEmpty()) {
+            return unreadable(place, "it has no change file that can be read");
+        }
+        Duration lag = Duration.between(end.get().position().complete(), asked);
+        Optional<String> problem = end.get()
+                .problem()
+                .or(() -> stopped(end.get(), lag, FollowerPace.in(place)))
+                .or(() -> opened.newest()
+                        .filter(series -> !series.reachesItsEnd())
+                        .map(_ -> "its newest snapshot or a change file after it is missing"));
+        return new BackupProgress(place, end.map(SeriesEnd::position), lag.isNegative() ? Duration.ZERO : lag, problem);
+    }
+
+    private static BackupProgress unreadable(String place, String reason) {
         return new BackupProgress(place, Optional.empty(), Duration.ZERO, Optional.of("cannot be checked: " + reason));
     }
 
@@ -69,6 +72,21 @@ public record BackupProgress(String place, Optional<BackupPosition> position, Du
                                                 .formatted(DurationText.rough(lag), saved.revision()))
                                         .stream())
                         .collect(Collectors.joining("; "));
+    }
+
+    public Tree tree() {
+        Tree.Builder fields = Tree.fields().put("place", place);
+        position.ifPresent(saved -> fields.put("revision", saved.revision()).put("lag_seconds", lag.toSeconds()));
+        problem.ifPresent(text -> fields.put("problem", text));
+        return fields.build();
+    }
+
+    /** @throws OperatorException if it has a problem */
+    public void requireWorking() {
+        if (problem.isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR, "the continuous backup does not work: " + problem.get(), remedy());
+        }
     }
 
     /** What to do about its problem. */

@@ -1,13 +1,63 @@
 package dev.quorate.change.backup;
 
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
 import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.change.snapshot.SnapshotStorage;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Sessions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Finds and opens the places of continuous backups. */
 public record ContinuousBackups(QuorateHome home, Sessions sessions, SnapshotLocations locations) {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    /** How far the backup in each of {@code places} is. */
+    public List<BackupProgress> progress(List<String> places, Clock clock) throws InterruptedException {
+        List<BackupProgress> progress = new ArrayList<>();
+        for (String place : places) {
+            progress.add(BackupProgress.of(this, place, clock));
+        }
+        return progress;
+    }
+
+    /**
+     * Reads a place for a command that has other things to report too.
+     *
+     * @throws OperatorException if it cannot be read, or not soon
+     */
+    public <T> T quickly(String word, ParallelWork.Work<BackupPlace, T> reading) throws InterruptedException {
+        SnapshotStorage storage = locations.directory(word);
+        FutureTask<T> task = new FutureTask<>(() -> {
+            try (BackupPlace place = new BackupPlace(storage, home)) {
+                return reading.on(place);
+            }
+        });
+        Daemons.start("read backup", task);
+        try {
+            return task.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
+        } catch (TimeoutException e) {
+            throw new OperatorException(Failure.of(ExitCode.IO, "no answer within " + DurationText.text(PATIENCE)), e);
+        } finally {
+            task.cancel(true);
+        }
+    }
 
     /** The places of the cluster in use, as an operator types them. */
     public KnownPlaces known() {
@@ -21,7 +71,7 @@ public record ContinuousBackups(QuorateHome home, Sessions sessions, SnapshotLoc
             return Files.isDirectory(path)
                     && !Series.among(new LocalStorage(path).sizes().keySet()).isEmpty();
         }
-        return word.matches("[^/]+:.*") && !word.endsWith(".db");
+        return word.matches("rclone:.*|[^/:]+:(\\d+:)?(/.*)?") && !word.endsWith(".db");
     }
 
     /** @throws OperatorException if it cannot be read */

@@ -5,6 +5,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.LockFile;
+import dev.quorate.change.home.ClusterHome;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Session;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 public record KnownPlaces(Path file) {
 
     public static KnownPlaces of(QuorateHome home, String cluster) {
-        return new KnownPlaces(home.cluster(cluster).resolve("journal").resolve("backups"));
+        return new KnownPlaces(new ClusterHome(home.cluster(cluster)).backups());
     }
 
     /** Without a context, the cluster is known by its first endpoint. */

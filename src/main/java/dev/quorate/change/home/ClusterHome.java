@@ -57,6 +57,11 @@ public record ClusterHome(Path directory) {
         return Files.exists(recovery()) && ClusterLock.holder(this).isEmpty();
     }
 
+    /** Records the places of its continuous backups. */
+    public Path backups() {
+        return directory.resolve("journal").resolve("backups");
+    }
+
     /** Records the {@link SeenSchedule}. */
     public Path schedule() {
         return directory.resolve("journal").resolve("schedule");

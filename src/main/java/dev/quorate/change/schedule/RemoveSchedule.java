@@ -7,8 +7,9 @@ import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Removes the snapshot schedule of a host, with its logins. The snapshots stay. */
+/** Removes the snapshot schedule and the follower of a host, with their logins. The backups stay. */
 public record RemoveSchedule(ScheduleLayout layout) implements Step {
 
     @Override
@@ -23,13 +24,18 @@ public record RemoveSchedule(ScheduleLayout layout) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        List<String> changes = present().stream().map(path -> "delete " + path).toList();
+        List<String> changes = Stream.concat(present().stream(), follower().present().stream())
+                .map(path -> "delete " + path)
+                .toList();
         return changes.isEmpty() ? StepState.done("none") : StepState.needed("it is installed", changes);
     }
 
     @Override
     public void apply() throws InterruptedException {
         Host host = layout.host();
+        if (!follower().present().isEmpty()) {
+            follower().apply();
+        }
         if (present().contains(layout.timerFile())) {
             host.run(ShellCommand.changes("systemctl", "disable", "--now", layout.timer()))
                     .orThrow();
@@ -41,6 +47,10 @@ public record RemoveSchedule(ScheduleLayout layout) implements Step {
             host.files().delete(path);
         }
         host.run(ShellCommand.changes("systemctl", "daemon-reload")).orThrow();
+    }
+
+    private RemoveFollower follower() {
+        return new RemoveFollower(new FollowerLayout(layout.member()));
     }
 
     private Set<Path> present() throws InterruptedException {

@@ -4,6 +4,8 @@
  *
  * <p>The timer runs a shell script with the host's own etcdctl, so hosts need no Java. Uploads are left to rclone, which
  * supports S3 and most other storage. The host is the only record of a schedule, so every console sees the same.
+ *
+ * <p>A continuous backup is a service on one host. It needs Quorate itself there, which comes as a package with its own runtime.
  */
 @NullMarked
 package dev.quorate.change.schedule;

@@ -174,6 +174,7 @@ public final class RebuiltSnapshot {
                 byte[] compacted = revisionKey(revision, 0, false).array();
                 collected.put(Bytes.of("scheduledCompactRev"), compacted);
                 collected.put(Bytes.of("finishedCompactRev"), compacted);
+                collected.put(Bytes.of("consistent_index"), new byte[Long.BYTES]); // no raft log fits this data
             }
             collected.forEach((key, value) -> put(key.unsafeArray(), value));
             collected.clear();

@@ -29,17 +29,17 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /** A place with one series, in which revision N puts the key N and is seen N minutes after {@link #START}. */
-final class WrittenPlace {
+public final class WrittenPlace {
 
     static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
 
     private final Path directory;
 
-    WrittenPlace(Path directory) {
+    public WrittenPlace(Path directory) {
         this.directory = directory;
     }
 
-    static Instant time(long revision) {
+    public static Instant time(long revision) {
         return START.plus(Duration.ofMinutes(revision));
     }
 
@@ -62,7 +62,7 @@ final class WrittenPlace {
     }
 
     /** Writes the file {@code number}, with a batch for each revision. */
-    Path changes(int number, long after, long last, boolean continued) throws IOException {
+    public Path changes(int number, long after, long last, boolean continued) throws IOException {
         String name = name(number, after).text();
         var bytes = new ByteArrayOutputStream();
         bytes.writeBytes(ChangeFrames.beginning(
@@ -79,7 +79,7 @@ final class WrittenPlace {
     }
 
     /** Writes the snapshot of {@code revision}, with its manifest. */
-    Path snapshot(long revision) throws IOException, DamagedException {
+    public Path snapshot(long revision) throws IOException, DamagedException {
         Path empty = directory.resolve("empty");
         try (BoltWriter writer = new BoltWriter(PrivateFiles.open(empty))) {
             for (String bucket : List.of("key", "lease", "meta")) {

@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.grpc.HostileEtcdFuzzer;
 import dev.quorate.adapter.remote.ssh.SshServerFuzzer;
 import dev.quorate.adapter.x509.foreign.OpenSslFileFuzzer;
 import dev.quorate.change.adoption.MemberFilesFuzzer;
+import dev.quorate.change.backup.BackupPlaceFuzzer;
 import dev.quorate.console.terminal.LineFuzzer;
 import dev.quorate.feature.admin.pki.GivenCertificateFileFuzzer;
 import dev.quorate.feature.admin.pki.PkiFolderFuzzer;
@@ -22,6 +23,7 @@ public final class Fuzzers {
 
     public static List<Fuzzer> all() {
         return List.of(
+                new BackupPlaceFuzzer(),
                 new GivenCertificateFileFuzzer(),
                 new ClusterFileFuzzer(),
                 new ConfigurationFuzzer(),

@@ -27,7 +27,7 @@ final class CompactedRevision {
                 .setKey(ByteString.copyFrom(new byte[1]))
                 .setStartRevision(1)
                 .build();
-        try (WatchStream stream = WatchStream.open(calls, Set.of(), fromTheBeginning)) {
+        try (WatchStream stream = WatchStream.open(calls, Set.of(), fromTheBeginning, false)) {
             Optional<WatchAnswer> answer = stream.next(PATIENCE);
             while (answer.isPresent() && !answer.get().getCanceled()) {
                 answer = stream.next(PATIENCE);

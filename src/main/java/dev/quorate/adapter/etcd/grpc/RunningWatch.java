@@ -235,7 +235,7 @@ final class RunningWatch implements Watches.Watch {
                 .setFragment(fragments)
                 .build();
         TracedRequests.withhold(RPC, create);
-        return WatchStream.open(calls, avoided, create);
+        return WatchStream.open(calls, avoided, create, request.littleMemory());
     }
 
     private boolean isClosed() {

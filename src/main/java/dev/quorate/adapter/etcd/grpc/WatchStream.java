@@ -27,6 +27,9 @@ final class WatchStream implements AutoCloseable {
      */
     private static final int MAX_ANSWER = 96 << 20;
 
+    /** Deleting 200,000 keys with short names still fits. */
+    private static final CallOptions SMALL_ANSWERS = CallOptions.DEFAULT.withMaxInboundMessageSize(10 << 20);
+
     private static final CallOptions OPTIONS = CallOptions.DEFAULT.withMaxInboundMessageSize(MAX_ANSWER);
 
     private static final Status INVALID_TOKEN =
@@ -47,11 +50,12 @@ final class WatchStream implements AutoCloseable {
     }
 
     /** Starts the watch. A member that knows no leader ends it instead of staying silent. */
-    static WatchStream open(Calls calls, Collection<Endpoint> avoided, WatchCreateRequest create)
+    static WatchStream open(Calls calls, Collection<Endpoint> avoided, WatchCreateRequest create, boolean littleMemory)
             throws CallFailedException, InterruptedException {
         Calls.StreamStart start = calls.startStream(RPC, avoided);
         WatchStream watch = new WatchStream(
-                AnswerStream.open(start, RPC.method(), OPTIONS, AHEAD),
+                AnswerStream.open(
+                        start, RPC.method(), littleMemory && !create.getFragment() ? SMALL_ANSWERS : OPTIONS, AHEAD),
                 Optional.of(calls.authentication()).filter(_ -> !start.newToken()));
         watch.stream.send(WatchCommand.newBuilder().setCreateRequest(create).build());
         return watch;

@@ -2,6 +2,7 @@ package dev.quorate.feature.observe.doctor;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.change.backup.ContinuousBackups;
 import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.feature.observe.doctor.reading.DataReadings;
 import dev.quorate.session.EndpointQuery;
@@ -12,6 +13,7 @@ import dev.quorate.session.health.LeaseCount;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.SizeLog;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +24,12 @@ import java.util.function.Function;
  *
  * @param snapshots finds the newest snapshot of a cluster on this machine
  */
-record DataExamination(Sessions sessions, SizeLog sizes, Function<String, Optional<LastSnapshot>> snapshots) {
+record DataExamination(
+        Sessions sessions,
+        SizeLog sizes,
+        Function<String, Optional<LastSnapshot>> snapshots,
+        ContinuousBackups backups,
+        Clock clock) {
 
     private static final int LEASES_CHECKED = 50;
 
@@ -40,6 +47,7 @@ record DataExamination(Sessions sessions, SizeLog sizes, Function<String, Option
                 hashes,
                 leases,
                 sizes.of(state.clusterId()),
-                sessions.current().cluster().flatMap(snapshots).map(LastSnapshot::saved));
+                sessions.current().cluster().flatMap(snapshots).map(LastSnapshot::saved),
+                backups.progress(backups.known().all(), clock));
     }
 }

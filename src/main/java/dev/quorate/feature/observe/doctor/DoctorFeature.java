@@ -31,7 +31,7 @@ public record DoctorFeature(
                 shared::clusterHosts,
                 shared::operations,
                 shared.clock());
-        var data = new DataExamination(sessions, shared.sizes(), snapshots);
+        var data = new DataExamination(sessions, shared.sizes(), snapshots, shared.backups(), shared.clock());
         return List.of(new DoctorCommands(
                 new FirstDiagnosis(shared, recover),
                 new Examination(

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.change.backup.ContinuousBackups;
 import dev.quorate.change.journal.EndpointDiagnosis;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.session.Connections;
@@ -46,6 +47,7 @@ public final class ClusterStatus {
     private final Connections connections;
     private final Clock clock;
     private final Function<String, KnownBackups> backups;
+    private final ContinuousBackups continuous;
     private final SizeLog sizes;
     private final EndpointDiagnosis diagnosis;
 
@@ -55,6 +57,7 @@ public final class ClusterStatus {
         this.connections = shared.connections();
         this.clock = shared.clock();
         this.backups = backups;
+        this.continuous = shared.backups();
         this.sizes = shared.sizes();
         this.diagnosis = shared.diagnosis();
     }
@@ -123,7 +126,9 @@ public final class ClusterStatus {
                         quotas,
                         unready(client, state, timeouts.dial()),
                         uptimes(metrics),
-                        cluster.map(backups).orElse(KnownBackups.NONE),
+                        cluster.map(backups)
+                                .orElse(KnownBackups.NONE)
+                                .with(continuous.progress(continuous.known().all(), clock)),
                         diagnosis.of(state, quotas, asked));
             }
         };

@@ -1,6 +1,7 @@
 package dev.quorate.feature.observe.status;
 
 import dev.quorate.base.time.DurationText;
+import dev.quorate.change.backup.BackupProgress;
 import dev.quorate.change.journal.SeenSchedule;
 import dev.quorate.kernel.output.Tree;
 import java.time.Duration;
@@ -10,12 +11,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What this machine knows of the backups of a cluster without asking its hosts.
+ * What this machine knows of the backups of a cluster without asking its hosts, and how far its continuous backups are.
  *
  * @param saved when the newest snapshot in the cluster's directory was saved
  */
-record KnownBackups(Optional<Instant> saved, Optional<SeenSchedule> schedule, Instant now) {
+record KnownBackups(
+        Optional<Instant> saved, Optional<SeenSchedule> schedule, Instant now, List<BackupProgress> continuous) {
+
+    KnownBackups(Optional<Instant> saved, Optional<SeenSchedule> schedule, Instant now) {
+        this(saved, schedule, now, List.of());
+    }
+
     static final KnownBackups NONE = new KnownBackups(Optional.empty(), Optional.empty(), Instant.EPOCH);
+
+    KnownBackups with(List<BackupProgress> progress) {
+        return new KnownBackups(saved, schedule, now, progress);
+    }
 
     List<String> lines() {
         return Stream.concat(
@@ -23,7 +34,9 @@ record KnownBackups(Optional<Instant> saved, Optional<SeenSchedule> schedule, In
                                 .map(time ->
                                         "last snapshot on this machine: " + DurationText.rough(since(time)) + " ago")
                                 .stream(),
-                        schedule.map(this::text).stream())
+                        Stream.concat(
+                                schedule.map(this::text).stream(),
+                                continuous.stream().map(BackupProgress::text)))
                 .toList();
     }
 
@@ -38,6 +51,11 @@ record KnownBackups(Optional<Instant> saved, Optional<SeenSchedule> schedule, In
     }
 
     void putInto(Tree.Builder fields) {
+        if (!continuous.isEmpty()) {
+            fields.put(
+                    "continuous_backups",
+                    Tree.array(continuous.stream().map(BackupProgress::tree).toList()));
+        }
         saved.ifPresent(time -> fields.put("snapshot_age_seconds", since(time).toSeconds()));
         schedule.ifPresent(seen -> {
             Tree.Builder own =

@@ -34,10 +34,11 @@ public final class StatusCommands implements CommandGroup {
                     latency, alarms and days until its certificate expires. The lines below the table count the \
                     votes and say what to do next.
                     It also shows the age of the last snapshot in the cluster's directory, and the snapshot schedule as \
-                    doctor or snapshot schedule status last found it: status itself does not use SSH.
+                    doctor or snapshot schedule status last found it: status uses SSH only to read a continuous backup on a host. \
+                    Of each continuous backup it shows how much time is not saved yet.
 
-                    The exit status is 0 if there is a quorum, 1 if there is none or the endpoints belong to different \
-                    clusters, 2 if no endpoint answers.\
+                    The exit status is 0 if there is a quorum, 1 if there is none, the endpoints belong to different \
+                    clusters or a continuous backup has stopped, 2 if no endpoint answers.\
                     """)
                 .runs(this::show));
     }
@@ -55,7 +56,7 @@ public final class StatusCommands implements CommandGroup {
                     .or(() -> lostWrites(found.state(), asked))
                     .ifPresent(line::note);
         }
-        report.requireQuorum();
+        report.requireWorking();
     }
 
     /** Only the leader is sure to have applied all writes. */

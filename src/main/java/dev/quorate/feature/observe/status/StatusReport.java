@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.status;
 
+import dev.quorate.change.backup.BackupProgress;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.View;
@@ -42,4 +43,12 @@ sealed interface StatusReport permits MembersReport, SilentReport {
 
     /** Fails if the cluster has no quorum. */
     void requireQuorum();
+
+    /** Fails if the cluster has no quorum, or a continuous backup has stopped. */
+    default void requireWorking() {
+        requireQuorum();
+        if (this instanceof MembersReport found) {
+            found.backups().continuous().forEach(BackupProgress::requireWorking);
+        }
+    }
 }

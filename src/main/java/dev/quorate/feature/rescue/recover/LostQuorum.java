@@ -272,7 +272,7 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
         Advice restore = new Advice(
                 "recover restore "
                         + evidence.snapshot()
-                                .map(last -> rebuilding().word(last.file()))
+                                .map(last -> rebuilding().word(last))
                                 .orElse("FILE") + evidence.scope() + hosts,
                 "only if all hosts are gone for good: builds the cluster on new ones; "
                         + evidence.snapshot()

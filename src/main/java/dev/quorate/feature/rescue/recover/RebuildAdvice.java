@@ -37,12 +37,14 @@ record RebuildAdvice(ClusterEvidence evidence) {
     Optional<Advice> restore() {
         return evidence.snapshot()
                 .map(snapshot -> new Advice(
-                        "recover restore " + word(snapshot.file()) + evidence.scope() + without(), losing(snapshot)));
+                        "recover restore " + word(snapshot) + evidence.scope() + without(), losing(snapshot)));
     }
 
     /** Commands find a snapshot by its name alone only if its cluster is in use. */
-    String word(Path snapshot) {
-        return Quoting.of(String.valueOf(evidence.scope().isEmpty() ? snapshot.getFileName() : snapshot));
+    String word(LastSnapshot snapshot) {
+        Path file = snapshot.file();
+        return snapshot.point()
+                .orElse(Quoting.of(String.valueOf(evidence.scope().isEmpty() ? file.getFileName() : file)));
     }
 
     /** The flags that leave out members whose hosts do not answer. */

@@ -36,9 +36,8 @@ record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Cloc
     /** Without a chosen point, every file of a place must be whole. */
     void drill(Invocation line, String word) throws InterruptedException {
         if (!backups.isPlace(word)) {
-            SnapshotFile file = backups.locations().folder().existing(word);
             PointFlags.requireNone(line, word);
-            drill(line, file);
+            drill(line, backups.locations().folder().existing(word));
             return;
         }
         try (BackupPlace place = backups.open(word)) {

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.backup.ContinuousBackups;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.hosts.ClusterHosts;
@@ -26,7 +27,11 @@ import java.util.function.Supplier;
 
 /** {@code snapshot schedule}, with {@code status} and {@code remove}. */
 record ScheduleCommands(
-        ClusterChoice choice, Supplier<OperationRunner> operations, Supplier<ClusterHosts> hosts, Clock clock)
+        ClusterChoice choice,
+        Supplier<OperationRunner> operations,
+        Supplier<ClusterHosts> hosts,
+        ContinuousBackups backups,
+        Clock clock)
         implements CommandGroup {
 
     private static final Flag<List<String>> MEMBERS = Flag.repeated(
@@ -34,20 +39,26 @@ record ScheduleCommands(
             ValueTypes.TEXT.named("name").completing(CompletionKind.HOST),
             "only the host of this member; can be repeated");
 
+    private static final String INSTALL = """
+            Each host saves a snapshot of its member, verifies it and deletes old ones. The first is saved
+            at once, as a test. Run it again, with all flags, to change the schedule, and after members have
+            been added or moved; doctor reminds you. --upload needs rclone on the hosts. Uploaded snapshots
+            are deleted only with --keep-uploaded, and never while the host still has them.
+
+            With --continuous it installs Quorate and a service that runs snapshot follow instead, on the host
+            of the first member or of --member. That writes to --upload, else to --directory. Timers stay.
+
+              snapshot schedule --every 6h --keep 28
+              snapshot schedule --member etcd2 --upload rclone:s3:backups/prod --rclone-config rclone.conf
+              snapshot schedule --continuous --upload rclone:s3:backups/prod --rclone-config rclone.conf
+            """;
+
     @Override
     public List<CommandSpec> commands() {
         return List.of(
                 command("snapshot schedule", "Installs a systemd timer that saves snapshots on the hosts")
                         .effect(Effect.WRITES)
-                        .details("""
-                                Each host saves a snapshot of its member, verifies it and deletes old ones. The first is saved
-                                at once, as a test. Run it again, with all flags, to change the schedule, and after members have
-                                been added or moved; doctor reminds you. --upload needs rclone on the hosts. Uploaded snapshots
-                                are deleted only with --keep-uploaded, and never while the host still has them.
-
-                                  snapshot schedule --every 6h --keep 28
-                                  snapshot schedule --member etcd2 --upload rclone:s3:backups/prod --rclone-config rclone.conf
-                                """)
+                        .details(INSTALL)
                         .flags(ScheduleLine.flags())
                         .flags(MEMBERS)
                         .flags(PlanHash.APPROVE)
@@ -62,13 +73,13 @@ record ScheduleCommands(
                 command("snapshot schedule remove", "Removes the snapshot timer from the hosts")
                         .effect(Effect.WRITES)
                         .details("""
-                                The snapshots stay.
+                                It also removes a continuous backup's service. The backups stay.
 
                                   snapshot schedule remove --member etcd2
                                 """)
                         .flags(MEMBERS)
                         .flags(PlanHash.APPROVE)
-                        .runs(line -> change(line, cluster(line), Optional.empty())));
+                        .runs(this::remove));
     }
 
     private CommandSpec.Builder command(String words, String summary) {
@@ -80,11 +91,25 @@ record ScheduleCommands(
 
     private void install(Invocation line) throws Exception {
         KnownCluster cluster = cluster(line);
+        if (line.get(ScheduleLine.CONTINUOUS)) {
+            FollowerChange follower = ScheduleLine.follower(line, cluster, line.get(MEMBERS), backups.home());
+            followers(cluster).around(line, () -> operations.get().run(line, cluster, follower));
+            return;
+        }
         change(
                 line,
                 cluster,
                 Optional.of(ScheduleLine.schedule(
                         line, cluster.spec().name(), line.get(MEMBERS).isEmpty())));
+    }
+
+    private void remove(Invocation line) throws Exception {
+        KnownCluster cluster = cluster(line);
+        followers(cluster).around(line, () -> change(line, cluster, Optional.empty()));
+    }
+
+    private InstalledFollowers followers(KnownCluster cluster) {
+        return new InstalledFollowers(hosts.get(), cluster, backups, clock);
     }
 
     private void change(Invocation line, KnownCluster cluster, Optional<SnapshotSchedule> schedule) throws Exception {
@@ -96,7 +121,9 @@ record ScheduleCommands(
     }
 
     private void status(Invocation line) throws InterruptedException {
-        SchedulesView view = new SchedulesView(askAndRecord(cluster(line)));
+        KnownCluster cluster = cluster(line);
+        SchedulesView view =
+                new SchedulesView(askAndRecord(cluster), followers(cluster).progress());
         line.print(view);
         view.requireWorking();
     }

@@ -4,6 +4,9 @@ import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.TextFile;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.schedule.FollowerService;
+import dev.quorate.change.schedule.QuoratePackage;
 import dev.quorate.change.schedule.ScheduleLayout;
 import dev.quorate.change.schedule.SnapshotSchedule;
 import dev.quorate.change.snapshot.RcloneStorage;
@@ -14,10 +17,12 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.session.QuorateHome;
 import dev.quorate.session.passphrase.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The flags of {@code snapshot schedule}. */
@@ -48,23 +53,66 @@ final class ScheduleLine {
     private static final Flag<Optional<Path>> LOGIN = Flag.optional(
             "login-file", FILE, "file with USER:PASSWORD of a user with the role root, to copy to the hosts");
 
+    static final Flag<Boolean> CONTINUOUS =
+            Flag.bool("continuous", "installs snapshot follow on one host, which also saves every change");
+    private static final Flag<Optional<Path>> PACKAGE = Flag.optional(
+            "package", FILE, "with --continuous: the .tar.gz of Quorate for the host (default: this installation)");
+
     private ScheduleLine() {}
 
     static Flag<?>[] flags() {
         return new Flag<?>[] {
-            EVERY, KEEP, SnapshotFolderCommands.WITHIN, DIRECTORY, UPLOAD, KEEP_UPLOADED, RCLONE, LOGIN
+            EVERY,
+            KEEP,
+            SnapshotFolderCommands.WITHIN,
+            DIRECTORY,
+            UPLOAD,
+            KEEP_UPLOADED,
+            RCLONE,
+            LOGIN,
+            CONTINUOUS,
+            PACKAGE
         };
+    }
+
+    /** @param members those that the line names */
+    static FollowerChange follower(Values line, KnownCluster cluster, List<String> members, QuorateHome home) {
+        refuseIf(members.size() > 1, "a continuous backup runs on one host", "give --member once");
+        refuseIf(line.given(KEEP_UPLOADED), "--keep-uploaded does not apply to --continuous", "use --keep");
+        refuseIf(
+                line.given(UPLOAD) && line.given(DIRECTORY),
+                "a continuous backup has one place",
+                "give --upload or --directory");
+        String member = members.isEmpty()
+                ? cluster.spec().members().getFirst().name()
+                : cluster.member(members.getFirst()).name();
+        return new FollowerChange(
+                member,
+                new FollowerService(schedule(line, cluster.spec().name(), false)),
+                line.get(PACKAGE).map(QuoratePackage::archive).orElseGet(QuoratePackage::running),
+                home);
+    }
+
+    private static void refuseIf(boolean wrong, String what, String hint) {
+        if (wrong) {
+            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, what, hint);
+        }
     }
 
     /** @throws OperatorException if a file cannot be read */
     static SnapshotSchedule schedule(Values line, String cluster, boolean everyMember) {
-        if (line.get(KEEP_UPLOADED).isPresent() && line.get(UPLOAD).isEmpty()) {
-            throw OperatorException.of(
-                    ExitCode.BAD_ARGUMENTS, "--keep-uploaded needs --upload", "add --upload rclone:REMOTE:PATH");
-        }
+        refuseIf(
+                line.get(KEEP_UPLOADED).isPresent() && line.get(UPLOAD).isEmpty(),
+                "--keep-uploaded needs --upload",
+                "add --upload rclone:REMOTE:PATH");
+        refuseIf(
+                line.given(PACKAGE) && !line.get(CONTINUOUS),
+                "--package needs --continuous",
+                "a timer needs no package");
+        Path usual = ScheduleLayout.defaultDirectory(cluster);
         return new SnapshotSchedule(
                 line.get(EVERY),
-                line.get(DIRECTORY).orElse(ScheduleLayout.defaultDirectory(cluster)),
+                line.get(DIRECTORY).orElse(line.get(CONTINUOUS) ? usual.resolve("continuous") : usual),
                 line.get(KEEP),
                 line.get(SnapshotFolderCommands.WITHIN),
                 new SnapshotSchedule.Upload(line.get(UPLOAD).orElse(""), line.get(KEEP_UPLOADED)),

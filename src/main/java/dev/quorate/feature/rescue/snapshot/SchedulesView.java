@@ -4,8 +4,10 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DurationText;
+import dev.quorate.change.backup.BackupProgress;
 import dev.quorate.change.hosts.HostReply;
 import dev.quorate.change.schedule.ScheduleStatus;
+import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -14,7 +16,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The snapshot schedule of each host of a cluster. */
-record SchedulesView(List<HostReply<Optional<ScheduleStatus>>> hosts) implements TableView {
+record SchedulesView(List<HostReply<Optional<ScheduleStatus>>> hosts, List<BackupProgress> continuous)
+        implements TableView {
 
     /** @throws OperatorException if a schedule does not work or cannot be checked, or if there is none */
     void requireWorking() {
@@ -25,7 +28,8 @@ record SchedulesView(List<HostReply<Optional<ScheduleStatus>>> hosts) implements
             throw OperatorException.of(
                     ExitCode.ERROR, problems, "fix the cause, then run snapshot schedule again with the same flags");
         }
-        if (hosts.stream().allMatch(host -> status(host).isEmpty())) {
+        continuous.forEach(BackupProgress::requireWorking);
+        if (continuous.isEmpty() && hosts.stream().allMatch(host -> status(host).isEmpty())) {
             throw OperatorException.of(ExitCode.ERROR, "no host saves snapshots", "snapshot schedule --every 1h");
         }
     }
@@ -55,7 +59,14 @@ record SchedulesView(List<HostReply<Optional<ScheduleStatus>>> hosts) implements
         return Table.leftAligned(
                         List.of("member", "last result", "age", "every", "kept", "directory", "upload"),
                         hosts.stream().map(SchedulesView::row).toList())
-                .withExpendable(List.of("upload", "directory"));
+                .withExpendable(List.of("upload", "directory"))
+                .withCaption(continuous.stream().map(BackupProgress::text).collect(Collectors.joining("\n")));
+    }
+
+    @Override
+    public void lines(LineSink out) {
+        table().writeLines(out);
+        continuous.forEach(backup -> out.line(backup.text()));
     }
 
     private static List<String> row(HostReply<Optional<ScheduleStatus>> host) {

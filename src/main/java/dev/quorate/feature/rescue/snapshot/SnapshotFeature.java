@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.snapshot;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.change.journal.RecordWarnings;
 import dev.quorate.change.snapshot.KeptSnapshot;
@@ -44,7 +45,8 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                 new SnapshotChangeCommands(
                         shared.connections(), new KeyRestore(shared.connections(), journal), folder(), shared::past),
                 new SnapshotFolderCommands(shared.backups(), new SnapshotCopier(shared.home()), shared.clock()),
-                new ScheduleCommands(choice, shared::operations, shared::clusterHosts, shared.clock()));
+                new ScheduleCommands(
+                        choice, shared::operations, shared::clusterHosts, shared.backups(), shared.clock()));
     }
 
     @Override
@@ -62,6 +64,12 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
         return newestFirst(cluster)
                 .flatMap(snapshot -> ifUndamaged(snapshot).stream())
                 .findFirst();
+    }
+
+    /** The best data to restore {@code cluster} from, of its snapshots on this machine and its continuous backups. */
+    public Optional<LastSnapshot> toRestore(String cluster) {
+        return new RestoreSources(shared.backups())
+                .best(new ClusterHome(shared.home().cluster(cluster)), last(cluster));
     }
 
     /** When the newest snapshot of {@code cluster} on this machine was saved. It is not verified; empty if none can be read. */

@@ -1,6 +1,7 @@
 package dev.quorate.feature.observe.doctor.check;
 
 import dev.quorate.base.time.DurationText;
+import dev.quorate.change.backup.BackupProgress;
 import dev.quorate.change.schedule.ScheduleStatus;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Findings;
@@ -20,7 +21,11 @@ final class BackupAgeCheck implements DoctorCheck {
                 .flatMap(host -> host.schedule().flatMap(ScheduleStatus::age).stream());
         Stream<Duration> local =
                 cluster.data().lastSnapshot().stream().map(saved -> Duration.between(saved, cluster.time()));
-        Optional<Duration> age = Stream.concat(scheduled, local).min(Duration::compareTo);
+        Stream<Duration> continuous = cluster.data().continuous().stream()
+                .filter(backup -> backup.position().isPresent())
+                .map(BackupProgress::lag);
+        Optional<Duration> age =
+                Stream.of(scheduled, local, continuous).flatMap(ages -> ages).min(Duration::compareTo);
         String remedy = "snapshot save; snapshot schedule saves them regularly";
         if (age.isEmpty() && cluster.hosts().remote()) {
             findings.note("no snapshot of this cluster was found", remedy);

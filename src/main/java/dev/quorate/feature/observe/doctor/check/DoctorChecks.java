@@ -17,6 +17,7 @@ public final class DoctorChecks {
             new CertificateExpiryCheck(),
             new ClusterIdCheck(),
             new CommitCheck(),
+            new ContinuousBackupCheck(),
             new DataHashCheck(),
             new DatabaseGrowthCheck(),
             new DiskSpaceCheck(),

@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.doctor.reading;
 
+import dev.quorate.change.backup.BackupProgress;
 import dev.quorate.session.health.LeaseCount;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.SizeLog;
@@ -15,4 +16,18 @@ import java.util.Optional;
  * @param lastSnapshot when the newest snapshot on this machine was saved
  */
 public record DataReadings(
-        MemberHashes hashes, Optional<LeaseCount> leases, List<SizeLog.Entry> sizes, Optional<Instant> lastSnapshot) {}
+        MemberHashes hashes,
+        Optional<LeaseCount> leases,
+        List<SizeLog.Entry> sizes,
+        Optional<Instant> lastSnapshot,
+        List<BackupProgress> continuous) {
+
+    /** Without a continuous backup. */
+    public DataReadings(
+            MemberHashes hashes,
+            Optional<LeaseCount> leases,
+            List<SizeLog.Entry> sizes,
+            Optional<Instant> lastSnapshot) {
+        this(hashes, leases, sizes, lastSnapshot, List.of());
+    }
+}

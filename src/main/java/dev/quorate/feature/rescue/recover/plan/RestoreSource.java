@@ -34,9 +34,8 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
         ContinuousBackups backups = shared.backups();
         if (!backups.isPlace(word)) {
             Path file = Path.of(backups.locations().folder().resolved(word));
-            VerifiedSnapshot snapshot = VerifiedSnapshot.ofSnapshotOrDatabase(file);
             PointFlags.requireNone(line, word);
-            return new RestoreSource(cluster, snapshot, Optional.empty());
+            return new RestoreSource(cluster, VerifiedSnapshot.ofSnapshotOrDatabase(file), Optional.empty());
         }
         try (BackupPlace place = backups.open(word)) {
             RestorePoint point = PointFlags.point(line, place, shared.clock());

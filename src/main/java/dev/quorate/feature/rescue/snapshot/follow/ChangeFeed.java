@@ -51,10 +51,12 @@ final class ChangeFeed implements AutoCloseable {
     void start() {
         read();
         Watches.Watch opened = client.watches()
-                .open(new WatchRequest(KeyRange.all(), received.revision(), false, false), answer -> {
-                    leases.notice(answer.events());
-                    received.accept(answer);
-                });
+                .open(
+                        new WatchRequest(KeyRange.all(), received.revision(), false, false).withLittleMemory(),
+                        answer -> {
+                            leases.notice(answer.events());
+                            received.accept(answer);
+                        });
         watch = opened;
         repeat("follow watch", () -> {
             opened.await();

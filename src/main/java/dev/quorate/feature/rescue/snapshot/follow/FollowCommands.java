@@ -13,6 +13,7 @@ import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The command {@code snapshot follow}. */
 public record FollowCommands(SharedServices shared, SnapshotSaving saving) implements CommandGroup {
@@ -30,6 +31,10 @@ public record FollowCommands(SharedServices shared, SnapshotSaving saving) imple
             "keep", ValueTypes.COUNT, 24, "how many of the newest snapshots stay, with the changes after them");
     private static final Flag<Duration> WITHIN =
             Flag.value("within", ValueTypes.DURATION, Duration.ZERO, "snapshots younger than this stay too: 7d");
+    private static final Flag<Optional<String>> NAME = Flag.optional(
+            "name",
+            ValueType.of("name", FollowCommands::name),
+            "what the backup calls the cluster, if no context is in use");
     private static final Flag<Boolean> FORGET =
             Flag.bool("forget", "saves nothing, and makes status, doctor and recover stop checking this place");
 
@@ -51,7 +56,7 @@ public record FollowCommands(SharedServices shared, SnapshotSaving saving) imple
                           snapshot follow --forget backups/prod
                         """)
                         .arguments(PLACE)
-                        .flags(EVERY, KEEP, WITHIN, FORGET)
+                        .flags(EVERY, KEEP, WITHIN, NAME, FORGET)
                         .runs(this::follow));
     }
 
@@ -64,7 +69,15 @@ public record FollowCommands(SharedServices shared, SnapshotSaving saving) imple
         following.follow(
                 line,
                 line.get(PLACE),
+                line.get(NAME),
                 new FollowSettings(line.get(EVERY), new Retention(line.get(KEEP), line.get(WITHIN))));
+    }
+
+    private static String name(String word) throws BadValueException {
+        if (!word.matches("\\w[\\w.-]*")) {
+            throw new BadValueException("must be letters, digits, dots and dashes");
+        }
+        return word;
     }
 
     private static Duration interval(String word) throws BadValueException {

@@ -14,6 +14,7 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.session.Session;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
@@ -21,14 +22,17 @@ import java.util.function.Supplier;
 record FollowLine(SharedServices shared, SnapshotSaving saving) {
 
     /** A directory is created only now: one that disappears later may be a disk that is no longer mounted. */
-    void follow(Invocation line, String word, FollowSettings settings) throws InterruptedException {
+    void follow(Invocation line, String word, Optional<String> name, FollowSettings settings)
+            throws InterruptedException {
         Supplier<FollowTarget> targets = targets(word);
         if (line.dryRun()) {
             line.note("would save a snapshot and all later changes to "
                     + targets.get().place());
             return;
         }
-        Session session = shared.sessions().current();
+        Session given = shared.sessions().current();
+        Session session = new Session(
+                given.cluster().or(() -> name), given.etcd(), given.options(), given.login(), given.layers());
         shared.connections().client().keys().range(RangeRequest.HEALTH);
         if (targets.get() instanceof DirectoryTarget target) {
             create(target.directory());
@@ -43,7 +47,7 @@ record FollowLine(SharedServices shared, SnapshotSaving saving) {
                 shared.home(),
                 shared.clock(),
                 line::note);
-        new Follower(targets, settings, tools, shared.backups().known()::add).run();
+        new Follower(targets, settings, tools, KnownPlaces.of(shared.home(), session)::add).run();
     }
 
     void forget(Invocation line, String word) throws InterruptedException {

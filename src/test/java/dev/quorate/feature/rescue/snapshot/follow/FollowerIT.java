@@ -47,8 +47,15 @@ class FollowerIT {
             follower.awaitRevision(put("a", "1"));
             assertThat(run("snapshot", "follow", place.toString()).error().getFirst())
                     .contains("another follower is writing to " + place);
+            assertThat(run("status").output())
+                    .containsPattern("continuous backup in \\S+: complete until \\d+s ago, revision 2");
             assertThat(follower.stop()).contains("stopped after revision 2");
         }
+        assertThat(run("status").status()).isEqualTo(1);
+        assertThat(run("doctor", "--period=1ms").output())
+                .contains("blocker: continuous backup in " + place + ": the follower was stopped");
+        run("snapshot", "follow", "--forget", place.toString());
+        assertThat(run("status").status()).isZero();
         put("b", "2");
         try (RunningFollower follower = follower()) {
             follower.awaitRevision(3);

@@ -1,0 +1,39 @@
+package dev.quorate.change.schedule;
+
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+
+/** Writes the script and the unit of a follower, and deletes logins that it no longer has. */
+public record WriteFollower(FollowerLayout layout, FollowerService service) implements Step {
+
+    @Override
+    public String title() {
+        return "write follower service";
+    }
+
+    @Override
+    public String target() {
+        return layout.host().name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        return files().state(layout.script());
+    }
+
+    /** A follower that runs has the old settings, so {@link StartFollower} must start it again. */
+    @Override
+    public void apply() throws InterruptedException {
+        layout.host().files().delete(layout.started());
+        files().write();
+    }
+
+    private ServiceFiles files() {
+        return new ServiceFiles(
+                layout.host().files(),
+                layout.configuration(),
+                service.files(layout),
+                List.of(layout.password(), layout.rcloneConfiguration()));
+    }
+}

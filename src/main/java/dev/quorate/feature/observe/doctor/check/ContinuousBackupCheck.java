@@ -1,0 +1,23 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.change.backup.BackupProgress;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.kernel.output.Quoting;
+
+/** Shows how far each continuous backup is, and finds those that have stopped. */
+final class ContinuousBackupCheck implements DoctorCheck {
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (BackupProgress backup : cluster.data().continuous()) {
+            if (backup.problem().isPresent()) {
+                findings.blocker(backup.text(), backup.remedy());
+            } else {
+                findings.note(
+                        backup.text(),
+                        "snapshot drill " + Quoting.of(backup.place()) + " proves that it can be restored");
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.backup.BackupPlace;
+import dev.quorate.change.backup.ContinuousBackups;
+import dev.quorate.change.backup.KnownPlaces;
+import dev.quorate.change.backup.PlaceSurvey;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.journal.LastSnapshot;
+import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.kernel.output.Quoting;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Chooses what {@code recover} proposes to restore: the newest snapshot on this machine, or a point of a continuous backup. */
+record RestoreSources(ContinuousBackups backups) {
+
+    /**
+     * The newest data, unless the cluster had lost most of it by then: a follower saves that loss too.
+     *
+     * @param snapshot the newest one on this machine
+     */
+    Optional<LastSnapshot> best(ClusterHome cluster, Optional<LastSnapshot> snapshot) {
+        List<LastSnapshot> points = new KnownPlaces(cluster.backups())
+                .all().stream().flatMap(this::ends).toList();
+        Instant created = RevisionRecord.of(cluster).map(RevisionRecord::time).orElse(Instant.MIN);
+        List<LastSnapshot> all =
+                Stream.concat(points.stream(), snapshot.stream()).toList();
+        Optional<LastSnapshot> newest = all.stream().max(Comparator.comparing(LastSnapshot::saved));
+        return newest.filter(points::contains)
+                .flatMap(latest -> all.stream()
+                        .filter(each -> each.saved().isAfter(created)
+                                && RevisionRecord.isFarLess(latest.revision(), each.revision()))
+                        .max(Comparator.comparingLong(LastSnapshot::revision)))
+                .or(() -> newest);
+    }
+
+    /** The end of each span. A place that cannot be read has none, and {@code status} says why. */
+    private Stream<LastSnapshot> ends(String place) {
+        try {
+            PlaceSurvey survey = backups.quickly(place, BackupPlace::survey);
+            return survey.spans().stream().map(span -> {
+                boolean latest = survey.problems().isEmpty()
+                        && span.equals(survey.spans().getLast());
+                String words = Quoting.of(place) + (latest ? "" : " --rev " + span.lastRevision());
+                return new LastSnapshot(Path.of(place), span.to(), span.lastRevision(), Optional.of(words));
+            });
+        } catch (InterruptedException e) {
+            throw new OperatorException(Failure.INTERRUPTION, e);
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return Stream.empty();
+        }
+    }
+}

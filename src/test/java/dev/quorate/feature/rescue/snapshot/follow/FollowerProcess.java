@@ -1,0 +1,59 @@
+package dev.quorate.feature.rescue.snapshot.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.testing.BuiltProgram;
+import dev.quorate.testing.Waits;
+import dev.quorate.testing.etcd.EtcdCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@code snapshot follow} as a process of its own. */
+final class FollowerProcess implements AutoCloseable {
+
+    private final Process process;
+    private final Path messages;
+
+    /** Returns when it saves changes. */
+    FollowerProcess(BuiltProgram program, EtcdCluster etcd, String... words) throws IOException {
+        messages = Files.createTempFile(program.home(), "follower", "");
+        List<String> line =
+                new ArrayList<>(List.of("snapshot", "follow", "--command-timeout=20s", "--dial-timeout=20s"));
+        line.addAll(List.of(words));
+        line.addAll(etcd.etcdctlFlags());
+        process = program.start(messages.resolveSibling("output"), messages, line.toArray(String[]::new));
+        await("saving the changes");
+    }
+
+    void await(String message) {
+        Waits.await(message).until(() -> {
+            assertThat(process.isAlive()).as(Files.readString(messages)).isTrue();
+            return Files.readString(messages).contains(message);
+        });
+    }
+
+    /** The most memory that it has had, in bytes. */
+    long mostMemory() throws IOException {
+        String status = Files.readString(Path.of("/proc/" + process.pid() + "/status"));
+        return 1024 * Long.parseLong(status.replaceFirst("(?s).*VmHWM:\\s*(\\d+).*", "$1"));
+    }
+
+    /** Sends SIGTERM, and returns its messages. */
+    String stop() throws Exception {
+        process.destroy();
+        process.waitFor();
+        return Files.readString(messages);
+    }
+
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    @Override
+    public void close() {
+        kill();
+    }
+}
