@@ -23,6 +23,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
+import dev.quorate.model.spec.KubeadmJob;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class CertificateInstallation {
 
     private CertificateInstallation(
             OperationContext cluster, Function<NodeLayout, HostCertificates> files, Supplier<Set<Path>> awaited) {
+        KubeadmJob.REPLACE_CA.refuseFor(cluster.spec());
         this.cluster = cluster;
         this.store = cluster.pki();
         this.files = files;

@@ -17,6 +17,16 @@ public record ClusterHome(Path directory) {
         return directory.resolve("pki");
     }
 
+    /** The copy of a certificate of a member's host, with which this machine logs in to an adopted cluster. */
+    public Path memberCertificate() {
+        return directory.resolve("member.crt");
+    }
+
+    /** The key of {@link #memberCertificate}. */
+    public Path memberKey() {
+        return directory.resolve("member.key");
+    }
+
     /** Contains a directory for each member that runs as a process on this machine. */
     public Path members() {
         return directory.resolve("members");

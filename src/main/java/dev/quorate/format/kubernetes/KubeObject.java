@@ -50,6 +50,18 @@ public final class KubeObject implements KubeValue {
         return Objects.requireNonNullElse(content.path("metadata").path(field).textValue(), "");
     }
 
+    /** The values at the end of a path of {@code fields}, as text. A list on the way gives those of all its items. */
+    public List<String> texts(String... fields) {
+        Stream<JsonNode> nodes = Stream.of(content);
+        for (String field : fields) {
+            nodes = nodes.map(node -> node.path(field))
+                    .flatMap(node -> node.isArray() ? node.valueStream() : Stream.of(node));
+        }
+        return nodes.filter(node -> node.isValueNode() && !node.isNull())
+                .map(JsonNode::asText)
+                .toList();
+    }
+
     /** What a reader must know about parts that are not shown. */
     public List<String> remarks(boolean masked) {
         List<String> remarks = new ArrayList<>();

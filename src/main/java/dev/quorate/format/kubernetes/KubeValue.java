@@ -14,6 +14,9 @@ public sealed interface KubeValue permits KubeObject, KubeValue.Unreadable {
     /** The API server's default for {@code --etcd-prefix}. */
     String REGISTRY = "/registry/";
 
+    /** Below this, each API server that runs has a key, which ends in its address. */
+    String MASTER_LEASES = REGISTRY + "masterleases/";
+
     /** What it is, in a few words: {@code v1 Pod}, {@code encrypted by aescbc with key1}. */
     String description();
 

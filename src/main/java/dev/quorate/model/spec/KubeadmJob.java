@@ -12,6 +12,9 @@ public enum KubeadmJob {
     MOVE(
             "moves members to other nodes",
             "run 'kubeadm reset' on the old node, or 'member remove NAME' if it is gone, and 'kubeadm join --control-plane' on the new one"),
+    REPLACE_CA(
+            "owns their CA",
+            "to renew certificates, run 'pki renew --all'; to replace the CA, follow 'Manual Rotation of CA Certificates' in the documentation of Kubernetes"),
     CHANGE_VERSION(
             "changes their version",
             "run 'kubeadm upgrade apply VERSION' on the first node and 'kubeadm upgrade node' on the others");

@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.hosts.ClusterHosts;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
@@ -58,14 +59,13 @@ record MemberLogin(ClusterSpec spec, Path directory) {
                         ? ofKubeadm
                         : files.forLogin(member).orElseThrow();
         return new EtcdSettings.Tls(
-                copy(host, files.authority(), "member-ca.crt"),
-                copy(host, own.certificate(), "member.crt"),
-                copy(host, own.key(), "member.key"),
+                copy(host, files.authority(), directory.resolve("member-ca.crt")),
+                copy(host, own.certificate(), new ClusterHome(directory).memberCertificate()),
+                copy(host, own.key(), new ClusterHome(directory).memberKey()),
                 false);
     }
 
-    private Optional<Path> copy(Host host, Path file, String name) throws IOException, InterruptedException {
-        Path copy = directory.resolve(name);
+    private Optional<Path> copy(Host host, Path file, Path copy) throws IOException, InterruptedException {
         AtomicFile.write(copy, new String(host.files().read(file), StandardCharsets.UTF_8));
         return Optional.of(copy);
     }

@@ -15,9 +15,11 @@ import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.Passphrases;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** All {@code pki} commands on certificates. Those that only read certificates are declared here. */
@@ -56,15 +58,22 @@ final class CertificateCommands implements CommandGroup {
     private final Stores stores;
     private final Passphrases passphrases;
     private final ServedCertificates served;
+    private final Supplier<KubeadmPki> kubeadm;
     private final List<CommandGroup> parts;
 
-    CertificateCommands(Stores stores, KnownMembers members, Passphrases passphrases, Installer installer) {
+    CertificateCommands(
+            Stores stores,
+            KnownMembers members,
+            Passphrases passphrases,
+            Installer installer,
+            Supplier<KubeadmPki> kubeadm) {
+        this.kubeadm = kubeadm;
         this.stores = stores;
         this.passphrases = passphrases;
         served = new ServedCertificates(members, stores.clock());
         parts = List.of(
                 new AuthorityCommands(stores, passphrases),
-                new IssueCommands(stores, passphrases, installer),
+                new IssueCommands(stores, passphrases, installer, kubeadm),
                 new PkiExchangeCommands(stores, passphrases));
     }
 
@@ -90,6 +99,10 @@ final class CertificateCommands implements CommandGroup {
             line.print(result.view());
             return;
         }
+        if (stores.isOfKubeadm(line)) {
+            kubeadm.get().print(line, _ -> true);
+            return;
+        }
         line.print(new StoredCertificates(stores.existing(line), stores.clock()).all());
     }
 
@@ -101,13 +114,27 @@ final class CertificateCommands implements CommandGroup {
                 .runs(this::expiring);
     }
 
-    private void expiring(Invocation line) {
+    private void expiring(Invocation line) throws InterruptedException {
         Duration time = line.get(PkiFlags.WITHIN);
+        Instant limit = stores.clock().instant().plus(time);
+        if (!stores.isOfKubeadm(line)) {
+            expiringInStore(line, time);
+        } else if (!kubeadm.get()
+                .print(line, each -> !each.validity().notAfter().isAfter(limit))) {
+            noteNone(line, time);
+        }
+    }
+
+    private static void noteNone(Invocation line, Duration time) {
+        line.note("no certificate expires within " + DurationText.text(time));
+    }
+
+    private void expiringInStore(Invocation line, Duration time) {
         StoredCertificates stored = new StoredCertificates(stores.existing(line), stores.clock());
         stored.remark().ifPresent(line::note);
         CertificateListView ending = stored.endingWithin(time);
         if (ending.rows().isEmpty()) {
-            line.note("no certificate expires within " + DurationText.text(time));
+            noteNone(line, time);
         }
         line.print(ending);
     }

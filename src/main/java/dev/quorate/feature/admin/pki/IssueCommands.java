@@ -21,6 +21,7 @@ import dev.quorate.session.passphrase.SudoFlags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Commands that create certificates: {@code pki issue}, {@code pki request} and {@code pki renew}. */
 final class IssueCommands implements CommandGroup {
@@ -57,6 +58,7 @@ final class IssueCommands implements CommandGroup {
     private static final String RENEW_DETAILS = """
         The key is kept unless --new-key is given; the old files stay in the folder. etcd reads renewed files at the next
         connection, without a restart; --install puts them on the hosts and checks that.
+        For kubeadm's static pods, kubeadm renews them on the nodes, always with new keys.
 
           pki renew etcd1-server etcd1-peer
           pki renew --within 30d
@@ -66,8 +68,14 @@ final class IssueCommands implements CommandGroup {
     private final Stores stores;
     private final Passphrases passphrases;
     private final CertificateCommands.Installer installer;
+    private final Supplier<KubeadmPki> kubeadm;
 
-    IssueCommands(Stores stores, Passphrases passphrases, CertificateCommands.Installer installer) {
+    IssueCommands(
+            Stores stores,
+            Passphrases passphrases,
+            CertificateCommands.Installer installer,
+            Supplier<KubeadmPki> kubeadm) {
+        this.kubeadm = kubeadm;
         this.stores = stores;
         this.passphrases = passphrases;
         this.installer = installer;
@@ -177,10 +185,16 @@ final class IssueCommands implements CommandGroup {
 
     private void renew(Invocation line) throws Exception {
         requireOwnCluster(line);
-        if (line.get(INSTALL)) {
+        if (stores.isOfKubeadm(line)) {
+            kubeadm.get().renew(line, choice(line));
+        } else if (line.get(INSTALL)) {
             installer.install(line, selects(line) ? Optional.of(renewal(line)) : Optional.empty());
-            return;
+        } else {
+            renewHere(line);
         }
+    }
+
+    private void renewHere(Invocation line) {
         PlanHash.requireNone(line, INSTALL);
         PendingRenewal renewal = renewal(line);
         if (line.dryRun()) {

@@ -1,6 +1,7 @@
 package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.IssuedCertificate;
 import dev.quorate.adapter.x509.Passphrase;
 import dev.quorate.kernel.command.Argument;
@@ -47,6 +48,7 @@ final class PkiExchangeCommands implements CommandGroup {
             PkiValues.FILE,
             "the file or folder to write to; a folder for kubeadm (default: NAME.pem or NAME.p12)");
 
+    private static final String API_SERVER = "apiserver-etcd-client";
     private static final String IMPORT_DETAILS = """
         Imports a CA with or without its key, a certificate with its key, or a certificate signed for a request
         made here. From a folder, imports all certificates signed for requests made here, or else the CA in it with
@@ -59,6 +61,7 @@ final class PkiExchangeCommands implements CommandGroup {
 
     private static final String EXPORT_DETAILS = """
         --format kubeadm writes etcd/ca.crt, apiserver-etcd-client.crt and its key, as kubeadm needs them for an external etcd.
+        If the PKI has no certificate named apiserver-etcd-client yet, it is issued.
         'pki renew --install' and 'pki rotate-ca' write the exported files again, except PKCS#12.
 
           pki export root --format pkcs12 --to root.p12
@@ -112,16 +115,32 @@ final class PkiExchangeCommands implements CommandGroup {
 
     private void exporting(Invocation line) {
         PkiStore store = stores.of(line);
-        IssuedCertificate certificate = store.require(line.get(EXPORTED));
+        String name = exported(line, store);
         Format format = line.get(FORMAT);
-        Path target = target(line.get(TO), defaultTarget(certificate, format), format);
+        Path target = target(line.get(TO), defaultTarget(name, format), format);
         if (!line.dryRun()) {
-            export(line, new Exports(store), certificate, target);
-            new ClientBundle(format, certificate.name(), target).recordIn(store);
+            export(line, new Exports(store), store.require(name), target);
+            new ClientBundle(format, name, target).recordIn(store);
         }
         line.print(PropertiesView.of(
-                new PropertiesView.Property("certificate", certificate.name()),
+                new PropertiesView.Property("certificate", name),
                 new PropertiesView.Property(line.dryRun() ? "would write" : "written", target.toString())));
+    }
+
+    /** The name of the certificate. That of the API server is issued if it is missing, since kubeadm leaves nothing to choose. */
+    private String exported(Invocation line, PkiStore store) {
+        String name = line.get(EXPORTED);
+        if (line.get(FORMAT) != Format.KUBEADM
+                || !name.equals(API_SERVER)
+                || store.find(name).isPresent()) {
+            return store.require(name).name();
+        }
+        if (!line.dryRun()) {
+            var request = CertificateRequest.of(name, CertificateProfile.CLIENT, List.of());
+            store.issue(passphrases.authority(line, store), List.of(request));
+        }
+        line.note((line.dryRun() ? "would issue" : "issued") + " the client certificate " + name);
+        return name;
     }
 
     private void export(Invocation line, Exports exports, IssuedCertificate certificate, Path target) {
@@ -142,10 +161,10 @@ final class PkiExchangeCommands implements CommandGroup {
                 .orElse(usual);
     }
 
-    private static Path defaultTarget(IssuedCertificate certificate, Format format) {
+    private static Path defaultTarget(String name, Format format) {
         return switch (format) {
-            case PEM -> Path.of(certificate.name() + ".pem");
-            case PKCS12 -> Path.of(certificate.name() + ".p12");
+            case PEM -> Path.of(name + ".pem");
+            case PKCS12 -> Path.of(name + ".p12");
             case KUBEADM -> Path.of("kubernetes-pki");
         };
     }

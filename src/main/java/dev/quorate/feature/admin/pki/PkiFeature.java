@@ -26,7 +26,8 @@ public record PkiFeature(SharedServices shared) implements Feature {
                         new Stores(shared.sessions(), shared.home(), shared.clock()),
                         new KnownMembers(shared.sessions(), shared.connections()),
                         shared.passphrases(),
-                        this::install),
+                        this::install,
+                        () -> new KubeadmPki(shared)),
                 new RotationCommands(shared));
     }
 

@@ -1,14 +1,11 @@
 package dev.quorate.feature.admin.pki;
 
-import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.journal.ChangeOrder;
 import dev.quorate.change.journal.RollingFlags;
-import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.admin.pki.RotateAuthority.Phase;
@@ -19,9 +16,9 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueType;
-import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
@@ -36,6 +33,9 @@ final class RotationCommands implements CommandGroup {
           3. members no longer trust the old CA; they are restarted one at a time
         Before step 2 clients elsewhere must trust both, before step 3 they need certificates of the new CA. Bundles written by 'pki export' on this machine are updated in each step: stop after it with --until-step, \
         copy them to the clients, and go on.
+        With keys of Kubernetes or a kubeadm export, it stops after step 1 until the API servers have the new files and were restarted; \
+        if API servers run, also after step 2. Then run it again.
+
         If it is interrupted, run it again. If the CA has already expired, all is done at once.
           pki rotate-ca prod
           pki rotate-ca prod --until-step 1
@@ -77,31 +77,12 @@ final class RotationCommands implements CommandGroup {
     }
 
     void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+        KubeadmJob.REPLACE_CA.refuseFor(cluster.spec());
         new ClusterCertificates(cluster.spec()).requireUsed();
         AuthorityRotation rotation = new AuthorityRotation(cluster.pki(shared.clock()), shared.clock());
         requirePossible(rotation, order);
         new IssueForAdopted(order.title(), shared, shared.passphrases().once(line)).runIfNeeded(line, cluster);
-        RollingChange change = new RollingChange(shared.operations(), order);
-        List<ClusterOperation> steps = steps(line, rotation, order);
-        for (ClusterOperation step : steps) {
-            PlanReport report = change.run(line, cluster, step, step.equals(steps.getLast()));
-            if (line.dryRun() && !report.settled() && !step.equals(steps.getLast())) {
-                line.note("what follows can be shown once this is done");
-                return;
-            }
-        }
-    }
-
-    private List<ClusterOperation> steps(Invocation line, AuthorityRotation rotation, ChangeOrder order) {
-        PassphraseSource passphrases = shared.passphrases().once(line);
-        if (rotation.hasExpired()) {
-            return List.of(new ReplaceExpiredAuthority(shared.clock(), passphrases));
-        }
-        return Phase.left(rotation).stream()
-                .filter(phase -> phase.number()
-                        <= Character.digit(order.arguments().getFirst().charAt(0), 10))
-                .<ClusterOperation>map(phase -> new RotateAuthority(phase, order.rules(line), passphrases))
-                .toList();
+        new RotationRun(shared, line, cluster, order).run(rotation);
     }
 
     private static int step(String word) throws BadValueException {

@@ -37,6 +37,12 @@ final class Stores {
     /** @throws OperatorException if it is that of a cluster that has none and needs none */
     PkiStore of(Values line) {
         PkiStore store = at(line);
+        if (isOfKubeadm(line)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the members of this cluster are static pods, so its PKI is kubeadm's, on the nodes",
+                    "use pki list, pki expiring and pki renew; for a PKI of your own, add --directory");
+        }
         if (!Files.exists(store.directory())) {
             keptFile(line)
                     .map(ClusterFile::read)
@@ -44,6 +50,14 @@ final class Stores {
                     .ifPresent(file -> new ClusterCertificates(file.spec()).requireUsed());
         }
         return store;
+    }
+
+    /** Whether the line means a cluster whose members are kubeadm's static pods. */
+    boolean isOfKubeadm(Values line) {
+        return keptFile(line)
+                .map(ClusterFile::read)
+                .filter(file -> file.faults().isEmpty() && file.spec().service().hasPods())
+                .isPresent();
     }
 
     /** @throws OperatorException if the cluster file has one CA for clients and peers */

@@ -24,7 +24,7 @@ record Assessments(EvidenceCollector collector, AuditFile log, Auditor auditor) 
 
     private Assessment of(AssessedCluster cluster, boolean alwaysLogged) throws InterruptedException {
         Instant start = auditor.clock().instant();
-        Assessment found = Assessor.of(collector.of(cluster));
+        Assessment found = collector.assess(cluster);
         if (!found.diagnosis().healthy()) {
             found = new SecondAttempt(log.last(LOG_BYTES), auditor.clock().instant()).after(found);
         }

@@ -105,6 +105,15 @@ final class EvidenceCollector {
         }
     }
 
+    /** Collects the evidence and judges it. */
+    Assessment assess(AssessedCluster assessed) throws InterruptedException {
+        Assessment found = Assessor.of(of(assessed));
+        return assessed.known().isEmpty()
+                ? found
+                : new KubernetesAdvice(hosts, clock, working)
+                        .addTo(found, assessed.known().get());
+    }
+
     ClusterEvidence of(AssessedCluster assessed) throws InterruptedException {
         if (assessed.known().isEmpty()) {
             Endpoints endpoints = endpoints(assessed);

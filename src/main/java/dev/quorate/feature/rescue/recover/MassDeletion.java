@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.adapter.etcd.WatchRequest;
 import dev.quorate.adapter.etcd.WatchResponse;
+import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.health.Advice;
 import java.time.Duration;
@@ -29,6 +30,9 @@ import java.util.stream.Stream;
  */
 record MassDeletion(long revision, int keys, Bytes prefix) {
     private static final int MANY = 10;
+
+    /** Kubernetes deletes the objects of a namespace one by one, so the deletion of its own key stands for them. */
+    private static final Bytes NAMESPACES = Bytes.of(KubeValue.REGISTRY + "namespaces/");
 
     /** In revisions. etcd sends the past events of up to 1,000 in one answer. It loads all values since the start of a watch into
      * memory, so a longer search could harm the cluster. */
@@ -107,7 +111,8 @@ record MassDeletion(long revision, int keys, Bytes prefix) {
                 .collect(Collectors.groupingBy(KeyValue::modRevision))
                 .values()
                 .stream()
-                .filter(keys -> keys.size() >= MANY)
+                .filter(keys -> keys.size() >= MANY
+                        || (keys.size() == 1 && keys.getFirst().key().startsWith(NAMESPACES)))
                 .map(keys -> new MassDeletion(
                         keys.getFirst().modRevision(),
                         keys.size(),
@@ -123,13 +128,26 @@ record MassDeletion(long revision, int keys, Bytes prefix) {
         return length < 0 ? one : Bytes.wrap(Arrays.copyOf(one.unsafeArray(), length));
     }
 
+    private Optional<String> namespace() {
+        return keys == 1 ? Optional.of(Quoting.of(prefix.word().substring(NAMESPACES.length()))) : Optional.empty();
+    }
+
     String text() {
+        if (namespace().isPresent()) {
+            return "the Kubernetes namespace %s was deleted at revision %d"
+                    .formatted(namespace().get(), revision);
+        }
         return "%d keys that begin with %s were deleted at revision %d"
                 .formatted(keys, Quoting.of(prefix.unsafeArray()), revision);
     }
 
     /** @param context see {@link ClusterEvidence#context} */
     Advice undo(String context) {
+        if (namespace().isPresent()) {
+            return new Advice(
+                    "kube restore --namespace " + namespace().get() + context,
+                    "only if that was a mistake: shows its objects and writes them again; " + Advice.NOTHING_LOST);
+        }
         String word = Quoting.of(prefix.unsafeArray());
         String flags = "--prefix --rev " + (revision - 1) + context;
         return new Advice(

@@ -309,6 +309,18 @@ class ExchangeTest {
     }
 
     @Test
+    void theExampleForKubeadmIssuesItsCertificateOnce() {
+        console.run("pki", "init");
+
+        console.run("pki", "export", "apiserver-etcd-client", "--format", "kubeadm", "--to", path("first"));
+        console.run("pki", "export", "apiserver-etcd-client", "--format", "kubeadm", "--to", path("second"));
+
+        Path certificate = home.resolve("first/apiserver-etcd-client.crt");
+        OpenSsl.assertVerifies(home.resolve("first/etcd/ca.crt"), certificate, "sslclient");
+        assertThat(home.resolve("second/apiserver-etcd-client.crt")).hasSameTextualContentAs(certificate);
+    }
+
+    @Test
     void exportsWhatOpensslAndKubeadmRead() {
         console.run("pki", "init");
         console.run("pki", "issue", "apiserver-etcd-client", "--profile", "client");

@@ -51,7 +51,10 @@ final class PkiConsole {
                 new Stores(sessions, new QuorateHome(home), clock),
                 new KnownMembers(sessions, new Connections(sessions, clients)),
                 new Passphrases(Map.of("CA_PASSPHRASE", "correct horse"), new AuthorityKeyring(clock)),
-                (line, _) -> line.note("installed"));
+                (line, _) -> line.note("installed"),
+                () -> {
+                    throw new AssertionError("no static pods in this test");
+                });
     }
 
     private static EtcdClient unreachable(EtcdSettings settings) {

@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.change.certificate.AddAuthority;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.kubernetes.KubeadmRenewal;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
@@ -11,6 +12,7 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
@@ -40,6 +42,8 @@ public final class CertificateRecoveryCommands implements CommandGroup {
     only if their CA has changed. No data is touched. If too few members have their data for a quorum, none is started.
     With --new-ca, members keep valid certificates of the old CA, and its clients keep working. Members on new hosts get \
     certificates of the new CA, which their clients must trust.
+    For kubeadm's static pods, kubeadm renews what has expired on each node, with its own CA.
+
     If the command is interrupted, run it again.
       recover certificates
       recover certificates prod --dry-run\
@@ -61,6 +65,14 @@ public final class CertificateRecoveryCommands implements CommandGroup {
         KnownCluster cluster = choice.cluster(line);
         new ClusterCertificates(cluster.spec()).requireUsed();
         line.get(RecoveryCommands.WITHOUT).forEach(cluster::member);
+        if (cluster.spec().service().hasPods()) {
+            renewWithKubeadm(line, cluster);
+        } else {
+            issueHere(line, cluster);
+        }
+    }
+
+    private void issueHere(Invocation line, KnownCluster cluster) throws Exception {
         boolean adds = addsAuthority(line, cluster);
         if (adds) {
             shared.operations().run(line, cluster, new AddAuthority(RecoverCertificates.NAME));
@@ -68,6 +80,20 @@ public final class CertificateRecoveryCommands implements CommandGroup {
         if (!adds || !line.dryRun()) {
             repair(line, cluster, adds);
         }
+    }
+
+    private void renewWithKubeadm(Invocation line, KnownCluster cluster) throws Exception {
+        if (line.get(NEW_CA)) {
+            KubeadmJob.REPLACE_CA.refuseFor(cluster.spec());
+        }
+        shared.operations()
+                .run(
+                        line,
+                        cluster,
+                        KubeadmRenewal.ofExpired(
+                                RecoverCertificates.NAME,
+                                new KubeadmRenewal.Repair(
+                                        line.get(RecoveryCommands.WITHOUT), StartableMembers::ifQuorum)));
     }
 
     private boolean addsAuthority(Invocation line, KnownCluster cluster) {

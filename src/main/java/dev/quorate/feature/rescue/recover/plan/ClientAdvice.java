@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.model.nodeconfig.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,16 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an operator must do for the clients of a cluster after its data was replaced, as far as its keys tell. */
-record ClientAdvice(VerifiedSnapshot snapshot) {
+/**
+ * What an operator must do for the clients of a cluster after its data was replaced, as far as its keys tell.
+ *
+ * @param restarted the members on whose hosts the recovery has restarted an API server of Kubernetes
+ * @param others the addresses of its other API servers
+ */
+record ClientAdvice(VerifiedSnapshot snapshot, List<String> restarted, List<String> others) {
 
     private static final Map<String, String> CLIENTS = clients();
 
     private static Map<String, String> clients() {
         Map<String, String> clients = new LinkedHashMap<>();
-        clients.put(
-                "/registry/",
-                "Kubernetes uses this data: restart every kube-apiserver, then kube-controller-manager, kube-scheduler and the kubelets");
         clients.put("/service/", "Patroni may use this data: check with 'patronictl list' that it has one leader");
         clients.put("/calico/", "Calico uses this data: restart calico-node and calico-kube-controllers");
         clients.put("/coreos.com/network/", "flannel uses this data: restart flanneld");
@@ -27,9 +30,9 @@ record ClientAdvice(VerifiedSnapshot snapshot) {
     }
 
     List<String> lines() {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(aboutKubernetes());
         CLIENTS.forEach((prefix, advice) -> {
-            if (snapshot.prefixes().stream().map(Bytes::toString).anyMatch(each -> each.startsWith(prefix))) {
+            if (hasPrefix(snapshot, prefix)) {
                 lines.add(advice);
             }
         });
@@ -38,6 +41,39 @@ record ClientAdvice(VerifiedSnapshot snapshot) {
                     "authentication is enabled, with the users and passwords of the restored data; if that of root is lost, recover auth sets a new one");
             lines.add(
                     "restart all clients that log in with a password: with a token from before the recovery, their calls can hang");
+        }
+        return lines;
+    }
+
+    static boolean hasPrefix(VerifiedSnapshot snapshot, String prefix) {
+        return snapshot.prefixes().stream().map(Bytes::toString).anyMatch(each -> each.startsWith(prefix));
+    }
+
+    private List<String> aboutKubernetes() {
+        List<String> lines = new ArrayList<>();
+        if (!restarted.isEmpty()) {
+            lines.add("the API server is ready on %s; restart the kubelets of the other nodes"
+                    .formatted(String.join(", ", restarted)));
+        } else if (hasPrefix(snapshot, KubeValue.REGISTRY)) {
+            lines.add(
+                    "Kubernetes uses this data: restart every kube-apiserver, then kube-controller-manager, kube-scheduler and the kubelets");
+        }
+        if (!others.isEmpty()) {
+            lines.add("restart the API server at %s, with its controller manager and scheduler: it was not reached"
+                    .formatted(String.join(", ", others)));
+        }
+        return lines;
+    }
+
+    /** What the operator agrees to; the parameters are those of this record. */
+    static List<String> beforeRecovery(List<String> restarted, List<String> others) {
+        List<String> lines = new ArrayList<>();
+        if (!restarted.isEmpty()) {
+            lines.add("the Kubernetes API server on %s is stopped meanwhile".formatted(String.join(", ", restarted)));
+        }
+        if (!others.isEmpty()) {
+            lines.add("stop the Kubernetes API server at %s yourself: it is not a pod on a host of this plan"
+                    .formatted(String.join(", ", others)));
         }
         return lines;
     }

@@ -10,8 +10,10 @@ import java.util.List;
 /**
  * Finds programs on a host that use the cluster, such as a Kubernetes API server. They remember revisions and watches of the
  * old cluster, and must be restarted.
+ *
+ * @param restartsApiServer whether the plan restarts the API server of this host
  */
-record FindClients(Node node, int port) implements CheckStep {
+record FindClients(Node node, int port, boolean restartsApiServer) implements CheckStep {
 
     private static final ShellScript LOOK = ShellScript.file("cluster-clients", "look for programs that use etcd");
 
@@ -30,6 +32,7 @@ record FindClients(Node node, int port) implements CheckStep {
         CommandResult found = node.host().run(LOOK.reads(port));
         List<String> warnings = found.text()
                 .lines()
+                .filter(name -> !(restartsApiServer && name.equals("kube-apiserver")))
                 .map(name -> name + " uses the cluster from this host: restart it afterwards")
                 .toList();
         return StepState.done("", warnings);

@@ -44,6 +44,11 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
     }
 
     @Override
+    public void survey(OperationContext context) throws InterruptedException {
+        recovery.apiServers().survey(context);
+    }
+
+    @Override
     public List<Stage> plan(OperationContext context) {
         cluster.requireSameTls();
         NodeLayout member = context.reached().stream()
@@ -66,6 +71,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                                 .map(layout -> layout.withoutData().node())
                                 .toList()))),
                 Stage.of(recovery.recordInPlace(context, survivor.name()).keep("record recovery", context)),
+                recovery.apiServers().stop(() -> false),
                 Stage.parallel(nodes, StopMember::regardlessOfQuorum),
                 Stage.of(new RecordCluster(context, List.of(member), List.of())),
                 Stage.of(new ForceMember(

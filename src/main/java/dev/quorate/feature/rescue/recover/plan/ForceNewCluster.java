@@ -114,6 +114,7 @@ final class ForceNewCluster implements RecoveryOperation {
                 .formatted(cluster, best.node().name(), lost));
         losses.addAll(left.losses());
         losses.addAll(recovery.warnings());
+        losses.addAll(recovery.apiServersMeanwhile(Optional.empty()));
         return String.join("; ", losses);
     }
 

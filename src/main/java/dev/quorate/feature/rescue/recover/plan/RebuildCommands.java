@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.change.view.PlanHash;
@@ -54,6 +55,6 @@ public record RebuildCommands(MemberChanges changes) implements CommandGroup {
         KnownCluster cluster = changes.choice().cluster(line);
         NodeSpec member = cluster.member(line.get(MEMBER));
         var replacement = new ReplaceMember(NAME, member, member, changes.options(line), changes.snapshots());
-        changes.operations().get().run(line, cluster, new RebuildMember(replacement));
+        changes.operations().get().run(line, cluster, new RebuildMember(replacement, new ApiServers()));
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.home.JoinedMembers;
 import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ClusterOperation;
@@ -24,7 +25,7 @@ import java.util.Set;
  * Replaces the data of a member by that of the majority. Unlike a plain replacement, it proves first that the others agree, and
  * stops the member at once, because clients can read wrong data from it.
  */
-record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
+record RebuildMember(ReplaceMember replacement, ApiServers apiServers) implements ClusterOperation {
     @Override
     public String name() {
         return replacement.name();
@@ -50,9 +51,17 @@ record RebuildMember(ReplaceMember replacement) implements ClusterOperation {
     }
 
     @Override
+    public void survey(OperationContext cluster) throws InterruptedException {
+        apiServers.survey(cluster);
+    }
+
+    @Override
     public List<Stage> plan(OperationContext cluster) {
         boolean hasOldData = JoinedMembers.of(cluster.home()).has(member());
-        return replacement.stages(cluster, hasOldData ? isolate(cluster) : List.of());
+        List<Stage> stages = replacement.stages(cluster, hasOldData ? isolate(cluster) : List.of());
+        // An API server that uses only this member has cached its wrong data, or has crashed without it.
+        Stage restart = apiServers.restartUsersOf(member());
+        return Stage.sequence(stages, List.of(restart.onlyIf(!stages.isEmpty())));
     }
 
     private List<Stage> isolate(OperationContext cluster) {

@@ -9,6 +9,7 @@ import dev.quorate.change.home.AppliedFile;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.identity.LeftOutMember;
 import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.node.HostNeeds.Room;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.RunningCluster;
@@ -52,6 +53,8 @@ final class Recovery {
     private Optional<RevisionBump> revision = Optional.empty();
     private List<String> warnings = List.of();
     private Optional<String> splitWarning = Optional.empty();
+    private final ApiServers apiServers = new ApiServers();
+    private final OtherApiServers otherApiServers = new OtherApiServers();
     /** Of the interrupted recovery that this one continues. */
     private Optional<RecoveryPhase> continued = Optional.empty();
 
@@ -113,6 +116,7 @@ final class Recovery {
         surveyLeftOut(context);
         revision = Optional.of(
                 new RevisionBump(bump, used.highest(), context.spec().etcd().version()));
+        apiServers.survey(context);
         warnings = Stream.of(
                         revision.flatMap(RevisionBump::warning),
                         ClientAdvice.aboutV2Keys(OperationContext.nodes(context.reached())))
@@ -145,6 +149,18 @@ final class Recovery {
     /** What else the recovery of the last {@link #survey} costs. */
     List<String> warnings() {
         return Stream.concat(warnings.stream(), splitWarning.stream()).toList();
+    }
+
+    /** The API servers that it stops and starts. */
+    ApiServers apiServers() {
+        return apiServers;
+    }
+
+    /** @param data empty while it is not known */
+    List<String> apiServersMeanwhile(Optional<VerifiedSnapshot> data) {
+        return ClientAdvice.beforeRecovery(
+                apiServers.names(),
+                data.map(known -> otherApiServers.besides(apiServers, known)).orElse(List.of()));
     }
 
     /** The record of a recovery on the original data of {@code survivor}. It only tells {@code recover} which line continues it. */
@@ -282,7 +298,9 @@ final class Recovery {
         RevisionRecord.write(cluster.home(), revision.orElseThrow().raised(data.revision()));
         line.note(servedBefore() ? outcomeBefore(cluster, data) : outcome(cluster, data));
         warnings.forEach(line::note);
-        new ClientAdvice(data).lines().forEach(line::note);
+        new ClientAdvice(data, apiServers.names(), otherApiServers.besides(apiServers, data))
+                .lines()
+                .forEach(line::note);
         noteLeftOut(line, cluster);
         RecoveryRecord.delete(cluster.home());
     }

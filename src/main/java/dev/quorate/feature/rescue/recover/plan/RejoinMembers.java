@@ -4,6 +4,7 @@ import dev.quorate.base.time.Polling;
 import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.home.JoinedMembers;
 import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterUp;
@@ -74,17 +75,22 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
     @Override
     public void survey(OperationContext context) throws InterruptedException {
         recovery.surveyLeftOut(context);
+        recovery.apiServers().survey(context);
     }
 
     @Override
     public List<Stage> plan(OperationContext context) {
+        ApiServers apiServers = recovery.apiServers();
         return Stage.sequence(
                 List.of(
                         Stage.parallel(context.current(), member -> new StartMember(member.node(), context.etcd())),
                         Stage.of(context.awaitHealthy()),
                         Stage.of(new RecordCluster(context, context.current(), recovery.leftOut(context)))),
                 new ClusterUp(recovery.options()).plan(context),
-                List.of(FenceMember.all(context, recovery.leftOut(context))));
+                List.of(
+                        apiServers.start(),
+                        FenceMember.all(context, recovery.leftOut(context)),
+                        apiServers.awaitReady()));
     }
 
     @Override

@@ -99,6 +99,7 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
                     "the file is a copy of a database: its pages are undamaged, but it has no checksum for its values, and lacks writes that were only in the log");
         }
         losses.addAll(recovery.warnings());
+        losses.addAll(recovery.apiServersMeanwhile(Optional.of(snapshot)));
         return new Risk.Loss(String.join("; ", losses), name);
     }
 

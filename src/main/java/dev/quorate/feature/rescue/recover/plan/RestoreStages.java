@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.identity.LeftOutMember;
+import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
@@ -30,6 +31,7 @@ final class RestoreStages {
     private final ClusterStages stages;
     private final List<Node> nodes;
     private final List<StagedData> staged;
+    private final ApiServers apiServers;
     private final List<LeftOutMember> leftOut;
 
     /** @param given the cluster as it is on record */
@@ -45,6 +47,7 @@ final class RestoreStages {
                 given.saved(),
                 record.mark());
         this.stages = new ClusterStages(cluster, recovery.options());
+        this.apiServers = recovery.apiServers();
         this.nodes = OperationContext.nodes(cluster.reached());
         this.staged =
                 nodes.stream().map(node -> new StagedData(node, record.mark())).toList();
@@ -93,7 +96,9 @@ final class RestoreStages {
 
     private Stage findClients() {
         int port = cluster.spec().configuration().ports().client();
-        return Stage.parallel(nodes, node -> new FindClients(node, port))
+        return Stage.parallel(
+                        nodes,
+                        node -> new FindClients(node, port, apiServers.names().contains(node.name())))
                 .onlyIf(cluster.spec().service().onHosts());
     }
 
@@ -106,6 +111,7 @@ final class RestoreStages {
         HostRestoreTools tools = new HostRestoreTools(cluster.tools().binaries());
         return List.of(
                 Stage.parallel(staged, data -> new RestoreData(data, record, snapshot, bump, tools)),
+                apiServers.stop(() -> replaced(staged)),
                 stopMembers(),
                 Stage.parallel(staged, ReplaceData::new),
                 Stage.parallel(staged, data -> afterwards(StartMember.withNewData(data.node()), List.of(data))),
@@ -118,9 +124,16 @@ final class RestoreStages {
     private List<Stage> finish() {
         return List.of(
                 Stage.of(record.afterVerification().keep("record new cluster", cluster)),
+                onceReplaced(apiServers.start()),
                 stages.installTools(),
-                FenceMember.all(cluster, leftOut).map(step -> record.verified() ? step : afterwards(step, staged)),
-                Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, record.verified())));
+                onceReplaced(FenceMember.all(cluster, leftOut)),
+                Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, record.verified())),
+                onceReplaced(apiServers.awaitReady()));
+    }
+
+    /** After the verification, the files that tell whether the data was replaced may be gone. */
+    private Stage onceReplaced(Stage stage) {
+        return record.verified() ? stage : stage.map(step -> afterwards(step, staged));
     }
 
     /** {@code step}, which a dry run cannot inspect before the data of {@code members} has been replaced. */

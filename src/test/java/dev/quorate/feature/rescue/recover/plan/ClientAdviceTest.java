@@ -52,16 +52,19 @@ class ClientAdviceTest {
     }
 
     private static List<String> advice(boolean authentication, String... prefixes) {
-        return new ClientAdvice(new VerifiedSnapshot(
-                        Path.of("a.db"),
-                        "0".repeat(64),
-                        Instant.EPOCH,
-                        7,
-                        9,
-                        4096,
-                        Optional.empty(),
-                        authentication,
-                        List.of(prefixes).stream().map(Bytes::of).toList()))
+        return new ClientAdvice(
+                        new VerifiedSnapshot(
+                                Path.of("a.db"),
+                                "0".repeat(64),
+                                Instant.EPOCH,
+                                7,
+                                9,
+                                4096,
+                                Optional.empty(),
+                                authentication,
+                                List.of(prefixes).stream().map(Bytes::of).toList()),
+                        List.of(),
+                        List.of())
                 .lines();
     }
 }

@@ -1,0 +1,112 @@
+package dev.quorate.change.kubernetes;
+
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The API servers that use a cluster from the hosts of its members. Without any, all stages are left out. */
+public final class ApiServers {
+    /** The folder with the manifests of pods that are stopped. */
+    public static final Path STOPPED = Path.of("/etc/kubernetes/quorate-stopped");
+
+    private static final int HOSTS_AT_ONCE = 16;
+
+    /** As long as kubeadm waits for a control plane. */
+    private static final Duration TO_BECOME_READY = Duration.ofMinutes(4);
+
+    /** @param uses the names of the members that it has as endpoints */
+    private record Found(ControlPlane pods, NodeSpec member, ControlPlaneState state, Set<String> uses) {}
+
+    private List<Found> found = List.of();
+
+    /** Looks for them on the hosts that {@code cluster} has reached. Belongs in the survey of an operation. */
+    public void survey(OperationContext cluster) throws InterruptedException {
+        List<NodeLayout> hosts = cluster.spec().service().onHosts() ? cluster.reached() : List.of();
+        Polling patience = new Polling(cluster.tools().pause(), TO_BECOME_READY, Duration.ofSeconds(1));
+        found = new ParallelWork(HOSTS_AT_ONCE)
+                .all(hosts, layout -> find(layout, patience)).stream()
+                        .filter(each -> !each.uses.isEmpty())
+                        .toList();
+    }
+
+    /** Whether a recovery has stopped an API server of this cluster on the host of {@code member}, and not started it again. */
+    public static boolean isStoppedOn(NodeLayout member) throws InterruptedException {
+        ControlPlaneState state = ControlPlane.stateOn(member.host());
+        return state.isStopped() && !uses(state, member).isEmpty();
+    }
+
+    private static Set<String> uses(ControlPlaneState state, NodeLayout local) {
+        ClusterSpec spec = local.spec();
+        return state.uses(
+                spec.members(), local.member(), spec.configuration().ports().client());
+    }
+
+    private static Found find(NodeLayout layout, Polling patience) throws InterruptedException {
+        NodeSpec member = layout.member();
+        ControlPlane pods = new ControlPlane(member.name(), layout.host(), patience);
+        ControlPlaneState state = pods.state();
+        return new Found(pods, member, state, uses(state, layout));
+    }
+
+    /** The members on whose hosts they run. */
+    public List<String> names() {
+        return found.stream().map(each -> each.member.name()).toList();
+    }
+
+    /** Whether one of them registers itself under {@code address}. */
+    public boolean has(String address) {
+        return found.stream()
+                .anyMatch(each -> each.state.address().map(address::equals).orElse(false) || each.member.isAt(address));
+    }
+
+    /** @param replaced whether etcd has its new data already, so that API servers that run were started after that */
+    public Stage stop(Polling.Condition replaced) {
+        return Stage.parallel(found, each -> new StopApiServer(each.pods, replaced));
+    }
+
+    /** Starts those that were stopped, by whichever console. */
+    public Stage start() {
+        return Stage.parallel(found, each -> new StartApiServer(each.pods));
+    }
+
+    public Stage awaitReady() {
+        return Stage.parallel(found, each -> new AwaitApiServer(each.pods));
+    }
+
+    /** Restarts one after another, each when the one before is ready. */
+    public Stage restart() {
+        return Stage.oneByOne(found, each -> new RestartApiServer(each.pods, () -> true));
+    }
+
+    /** Restarts those that have no other endpoint than {@code member}, and so have seen only its data. */
+    public Stage restartUsersOf(String member) {
+        return Stage.parallel(
+                found.stream().filter(each -> each.uses.equals(Set.of(member))).toList(),
+                each -> new RestartApiServer(each.pods, () -> true));
+    }
+
+    /**
+     * Restarts at once those that are not ready, and those on the hosts of members that are {@code outdated}.
+     *
+     * @param serving the members that serve: an API server without any of them cannot become ready
+     */
+    Stage restartIfNeeded(List<String> serving, Predicate<String> outdated) {
+        return Stage.parallel(
+                found.stream()
+                        .filter(each -> each.uses.stream().anyMatch(serving::contains))
+                        .toList(),
+                each -> new RestartApiServer(
+                        each.pods,
+                        () -> outdated.test(each.member.name())
+                                || each.pods.problem().isPresent()));
+    }
+}

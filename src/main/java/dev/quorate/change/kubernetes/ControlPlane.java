@@ -1,0 +1,70 @@
+package dev.quorate.change.kubernetes;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
+import java.util.Optional;
+
+/**
+ * API server, controller manager and scheduler on one host.
+ *
+ * @param name of the member on that host
+ * @param patience how long they may take to become ready
+ */
+record ControlPlane(String name, Host host, Polling patience) {
+    private static final String SCRIPT = "control-plane";
+    private static final ShellScript SHOW = ShellScript.file(SCRIPT, "look for a Kubernetes API server");
+    private static final ShellScript READY = ShellScript.file(SCRIPT, "ask the API server whether it is ready");
+
+    ControlPlaneState state() throws InterruptedException {
+        return stateOn(host);
+    }
+
+    static ControlPlaneState stateOn(Host host) throws InterruptedException {
+        return ControlPlaneState.parse(host.run(SHOW.reads("show")).orThrow().text());
+    }
+
+    void stop() throws InterruptedException {
+        change("stop");
+    }
+
+    /** Starts the pods that {@link #stop} has stopped. */
+    void start() throws InterruptedException {
+        change("start");
+    }
+
+    void restart() throws InterruptedException {
+        change("restart");
+    }
+
+    private void change(String action) throws InterruptedException {
+        host.run(ShellScript.file(SCRIPT, action + " the API server").changes(action))
+                .orThrow();
+    }
+
+    /** Why they are not ready; empty if they are. */
+    Optional<String> problem() throws InterruptedException {
+        ControlPlaneState state = state();
+        if (!state.notRunning().isEmpty()) {
+            return Optional.of("not running: " + String.join(", ", state.notRunning()));
+        }
+        String answer = host.run(READY.reads("ready", state.url())).orThrow().text();
+        return answer.lines().findFirst();
+    }
+
+    /** @throws OperatorException if they are not ready in time */
+    void awaitReady() throws InterruptedException {
+        if (!patience.until(() -> problem().isEmpty())) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the API server on %s is not ready after %d s: %s"
+                            .formatted(
+                                    name,
+                                    patience.limit().toSeconds(),
+                                    problem().orElse("it has only just started")),
+                    "the work on etcd is complete; read the logs in /var/log/pods/kube-system_kube-* and 'journalctl -u kubelet' on that host");
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.quorate.change.kubernetes;
+
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.model.spec.ClusterCertificates;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What kubeadm's certificates on one node are now. No key is read.
+ *
+ * @param folder kubeadm's
+ * @param found without those that are missing or damaged
+ */
+public record NodeCertificates(String member, Path folder, Map<KubeadmCertificate, Certificate> found) {
+
+    public static NodeCertificates of(NodeLayout layout) throws InterruptedException {
+        Path folder = folderOf(layout);
+        Map<KubeadmCertificate, Certificate> found = new EnumMap<>(KubeadmCertificate.class);
+        for (KubeadmCertificate kind : KubeadmCertificate.values()) {
+            layout.host()
+                    .files()
+                    .present(kind.certificate(folder))
+                    .flatMap(file -> PemFiles.chain(file.content()))
+                    .map(CertificateChain::leaf)
+                    .ifPresent(certificate -> found.put(kind, certificate));
+        }
+        return new NodeCertificates(layout.member().name(), folder, found);
+    }
+
+    /** The folder above that of etcd's CA. */
+    static Path folderOf(NodeLayout layout) {
+        return new ClusterCertificates(layout.spec())
+                .authority()
+                .resolve("../..")
+                .normalize();
+    }
+
+    public Optional<Certificate> get(KubeadmCertificate kind) {
+        return Optional.ofNullable(found.get(kind));
+    }
+
+    /** Those that are not valid after {@code time}. */
+    public List<KubeadmCertificate> expiredAt(Instant time) {
+        return found.entrySet().stream()
+                .filter(entry -> !entry.getValue().validity().notAfter().isAfter(time))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

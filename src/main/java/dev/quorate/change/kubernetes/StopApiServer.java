@@ -1,0 +1,42 @@
+package dev.quorate.change.kubernetes;
+
+import dev.quorate.base.time.Polling;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+
+/**
+ * Stops an API server with its controller manager and scheduler.
+ *
+ * @param replaced whether the data for which they are stopped is in place already
+ */
+record StopApiServer(ControlPlane pods, Polling.Condition replaced) implements Step {
+    @Override
+    public String title() {
+        return "stop API server";
+    }
+
+    @Override
+    public String target() {
+        return pods.name();
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        if (replaced.holds()) {
+            return StepState.done("etcd has its new data");
+        }
+        ControlPlaneState state = pods.state();
+        return state.isDown()
+                ? StepState.done("not running")
+                : StepState.needed(
+                        "caches the old data",
+                        List.of("move the manifests of %s to %s"
+                                .formatted(String.join(", ", state.programs()), ApiServers.STOPPED)));
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        pods.stop();
+    }
+}

@@ -1,0 +1,139 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.remote.ReadOnlyHost;
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.hosts.ClusterHosts.Hosts;
+import dev.quorate.change.kubernetes.KubeadmCertificate;
+import dev.quorate.change.kubernetes.KubeadmRenewal;
+import dev.quorate.change.kubernetes.NodeCertificates;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.model.spec.KubeadmJob;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** {@code pki list|expiring|renew} for members that are kubeadm's static pods: their PKI is on the nodes. */
+record KubeadmPki(SharedServices shared) {
+    private static final int HOSTS_AT_ONCE = 16;
+
+    /** @param failure why the node has not answered, if it has not */
+    private record Answer(List<CertificateListView.Row> rows, Optional<String> failure) {}
+
+    /**
+     * Prints the certificates that pass {@code test}, and returns whether there are any.
+     *
+     * @throws OperatorException afterwards, if a node could not be asked
+     */
+    boolean print(Invocation line, Predicate<Certificate> test) throws InterruptedException {
+        KnownCluster cluster = cluster();
+        List<Answer> answers;
+        try (Hosts open = shared.clusterHosts().open(cluster.spec())) {
+            answers = new ParallelWork(HOSTS_AT_ONCE)
+                    .all(cluster.layouts(member -> new ReadOnlyHost(open.of(member))), this::ask);
+        }
+        List<CertificateListView.Row> rows = answers.stream()
+                .flatMap(answer -> answer.rows.stream())
+                .filter(row -> test.test(row.certificate()))
+                .toList();
+        line.print(new CertificateListView(rows, shared.clock().instant()));
+        requireAll(answers);
+        return !rows.isEmpty();
+    }
+
+    private static void requireAll(List<Answer> answers) {
+        String failures =
+                answers.stream().flatMap(answer -> answer.failure.stream()).collect(Collectors.joining("; "));
+        if (!failures.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the list is not complete: " + failures,
+                    "pki list --served shows what the members serve, without SSH");
+        }
+    }
+
+    private Answer ask(NodeLayout layout) throws InterruptedException {
+        try {
+            return new Answer(rows(NodeCertificates.of(layout)), Optional.empty());
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return new Answer(List.of(), Optional.of(e.failure().what()));
+        }
+    }
+
+    private List<CertificateListView.Row> rows(NodeCertificates node) {
+        List<CertificateListView.Row> rows = new ArrayList<>();
+        node.found().forEach((kind, certificate) -> {
+            if (kind != KubeadmCertificate.API_SERVER) {
+                rows.add(new CertificateListView.Row(
+                        name(node.member(), kind),
+                        kind.profile(),
+                        certificate,
+                        StoredCertificates.stateAt(certificate, shared.clock().instant()),
+                        List.of(node.member() + ":" + kind.certificate(node.folder()))));
+            }
+        });
+        return rows;
+    }
+
+    private static String name(String member, KubeadmCertificate kind) {
+        return member + "/" + kind.word();
+    }
+
+    /** kubeadm always makes a new key, and installs what it renews. */
+    void renew(Invocation line, CertificateRenewal.Choice choice) throws Exception {
+        KnownCluster cluster = cluster();
+        if (choice.authority()) {
+            KubeadmJob.REPLACE_CA.refuseFor(cluster.spec());
+        }
+        choice.names().forEach(name -> requireKnown(name, cluster));
+        KubeadmRenewal.Selection selection = (node, now) -> KubeadmCertificate.OF_ETCD.stream()
+                .filter(kind -> isChosen(choice, node, kind, now))
+                .toList();
+        shared.operations().run(line, cluster, KubeadmRenewal.of("pki renew", selection));
+    }
+
+    private static boolean isChosen(
+            CertificateRenewal.Choice choice, NodeCertificates node, KubeadmCertificate kind, Instant now) {
+        if (!choice.names().isEmpty()) {
+            return choice.names().stream().anyMatch(word -> names(word, node.member(), kind));
+        }
+        return choice.all()
+                ? node.get(kind).isPresent()
+                : node.expiredAt(now.plus(choice.within().orElseThrow())).contains(kind);
+    }
+
+    private static boolean names(String word, String member, KubeadmCertificate kind) {
+        return word.equals(kind.word()) || word.equals(name(member, kind));
+    }
+
+    private static void requireKnown(String word, KnownCluster cluster) {
+        if (cluster.spec().members().stream()
+                .noneMatch(member ->
+                        KubeadmCertificate.OF_ETCD.stream().anyMatch(kind -> names(word, member.name(), kind)))) {
+            throw OperatorException.of(
+                    ExitCode.MISSING,
+                    "kubeadm has no certificate %s of etcd to renew".formatted(Quoting.of(word)),
+                    "name %s; with MEMBER/ before it for one node"
+                            .formatted(KubeadmCertificate.OF_ETCD.stream()
+                                    .map(KubeadmCertificate::word)
+                                    .collect(Collectors.joining(", "))));
+        }
+    }
+
+    private KnownCluster cluster() {
+        return new ClusterChoice(shared.home(), shared.sessions()).current();
+    }
+}

@@ -1,0 +1,70 @@
+package dev.quorate.feature.admin.pki;
+
+import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.journal.ChangeOrder;
+import dev.quorate.change.runner.RollingChange;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.feature.admin.pki.RotateAuthority.Phase;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.model.pki.AuthorityRotation;
+import java.util.List;
+
+/** Runs the phases of a rotation that are left, until one after which clients must be updated. */
+record RotationRun(SharedServices shared, Invocation line, KnownCluster cluster, ChangeOrder order) {
+    private static final String STOPS =
+            "if Kubernetes uses the cluster, it stops here until the API servers are restarted";
+
+    void run(AuthorityRotation rotation) throws Exception {
+        RollingChange change = new RollingChange(shared.operations(), order);
+        PassphraseSource passphrases = shared.passphrases().once(line);
+        if (rotation.hasExpired()) {
+            change.run(line, cluster, new ReplaceExpiredAuthority(shared.clock(), passphrases), true);
+            return;
+        }
+        int last = Character.digit(order.arguments().getFirst().charAt(0), 10);
+        runPhases(
+                change,
+                Phase.left(rotation).stream()
+                        .filter(phase -> phase.number() <= last)
+                        .map(phase -> new RotateAuthority(phase, order.rules(line), passphrases))
+                        .toList());
+    }
+
+    private void runPhases(RollingChange change, List<RotateAuthority> steps) throws Exception {
+        ApiServerPause pause = pause();
+        for (RotateAuthority step : steps) {
+            boolean last = step.equals(steps.getLast());
+            pause.requireRestartedFor(step.phase(), line.dryRun());
+            boolean pauses = pause.mayFollow(step.phase());
+            PlanReport report = change.run(line, cluster, step, last || pauses);
+            if (line.dryRun() && !report.settled() && !last) {
+                line.note(pauses ? STOPS : "what follows can be shown once this is done");
+                return;
+            }
+            if (pauses && !line.dryRun() && pause.follows(step.phase())) {
+                stop(pause.begin(step.phase()), last);
+            }
+        }
+    }
+
+    private ApiServerPause pause() {
+        return new ApiServerPause(
+                cluster.spec().name(),
+                cluster.pki(shared.clock()),
+                () -> shared.clients().connect(shared.operations().connection(cluster)),
+                shared.clock());
+    }
+
+    /** @param wanted whether the operator has asked to stop here */
+    private void stop(Failure stop, boolean wanted) {
+        if (!wanted) {
+            throw new OperatorException(stop);
+        }
+        line.note(stop.what());
+        line.note("to continue, " + stop.hint());
+    }
+}

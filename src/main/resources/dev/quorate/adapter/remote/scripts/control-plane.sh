@@ -1,0 +1,123 @@
+#!/bin/sh
+# The static pods of a Kubernetes control plane, except etcd. $1 is show, stop, start, restart, or ready with the API server's URL.
+# A pod is stopped while its manifest is in the folder $stopped. That folder exists until all are started again.
+set -eu
+base=/etc/kubernetes
+manifests=$base/manifests
+stopped=$base/quorate-stopped
+programs='kube-scheduler kube-controller-manager kube-apiserver'
+
+# The manifests in folder $2 that run program $1. The kubelet reads every file there, whatever its name ends with.
+files() {
+    grep -lsE "(^[[:space:]]*(- +)?|command\"?: *\[ *)[\"']?(/[^ ]*/)?$1[\"']? *(,.*|\].*)?\$" "$2"/* || true
+}
+
+# The processes of program $1. Those with a network of their own belong to other pods.
+processes() {
+    grep -lsx "$(printf %.15s "$1")" /proc/[0-9]*/comm | while read -r comm; do
+        folder=${comm%/comm}
+        [ "$(readlink "$folder/ns/net")" = "$(readlink /proc/self/ns/net)" ] || continue
+        case $(tr '\0' '\n' 2>/dev/null <"$folder/cmdline" | head -n 1) in "$1" | */"$1") echo "${folder#/proc/}" ;; esac
+    done
+}
+
+# The processes of the programs that have a manifest in folder $1.
+processes_of() {
+    for program in $programs; do
+        [ -z "$(files "$program" "$1")" ] || processes "$program"
+    done
+}
+
+# Ends the processes $2..., and kills those that are left after $1 seconds: an API server waits a minute for its watches.
+end() {
+    tenths=$(($1 * 10))
+    shift
+    [ $# -eq 0 ] || kill "$@" 2>/dev/null || true
+    for process; do
+        while [ "$tenths" -gt -100 ] && grep -qs . "/proc/$process/cmdline"; do
+            [ "$tenths" -gt 0 ] || kill -9 "$process" 2>/dev/null || true
+            tenths=$((tenths - 1))
+            sleep 0.1
+        done
+    done
+}
+
+# The kubelet waits up to five minutes before it starts a pod that has crashed, as these do without etcd. A restart makes it
+# forget that, and leaves running pods alone.
+restart_kubelet() {
+    if systemctl cat kubelet >/dev/null 2>&1; then systemctl restart kubelet; fi
+}
+
+keep_old() { mv "$1" "$base/${1##*/}.$(date -u +%Y%m%dT%H%M%SZ)"; }
+
+show() {
+    [ -d "$base" ] || return 0
+    [ ! -d "$stopped" ] || echo "interrupted yes"
+    for program in $programs; do
+        [ -z "$(files "$program" "$manifests")" ] || echo "manifest $program"
+        [ -z "$(files "$program" "$stopped")" ] || echo "stopped $program"
+        [ -z "$(processes "$program")" ] || echo "process $program"
+    done
+    { files kube-apiserver "$stopped" && files kube-apiserver "$manifests"; } | while read -r file; do
+        grep -v '^[[:space:]]*#' "$file" |
+            grep -oE -- "--(etcd-servers|etcd-servers-overrides|advertise-address|bind-address|secure-port)=[^\"' ]*" | sed 's/^--//; s/=/ /'
+    done
+}
+
+stop() {
+    [ -d "$stopped" ] || mkdir -m 700 "$stopped"
+    for program in $programs; do
+        files "$program" "$manifests" | while read -r file; do
+            [ ! -e "$stopped/${file##*/}" ] || keep_old "$stopped/${file##*/}"
+            mv "$file" "$stopped/"
+        done
+    done
+    # The kubelet may have been about to start one.
+    for _ in 1 2; do
+        # shellcheck disable=SC2046 # numbers
+        end 2 $(processes_of "$stopped")
+        sleep 0.5
+    done
+}
+
+# A manifest that was written in the meantime, as by kubeadm, stays.
+start() {
+    restart_kubelet
+    for file in "$stopped"/*; do
+        [ -e "$file" ] || continue
+        if [ -e "$manifests/${file##*/}" ]; then keep_old "$file"; else mv "$file" "$manifests/"; fi
+    done
+    rmdir "$stopped"
+}
+
+restart() {
+    old=$(processes_of "$manifests")
+    restart_kubelet
+    # shellcheck disable=SC2086 # numbers
+    end 5 $old
+}
+
+# Prints why the API server at $1 is not ready. kubectl is for hosts without curl, and API servers without anonymous access.
+ready() {
+    status=401
+    if command -v curl >/dev/null; then
+        status=$(curl -gsk --noproxy '*' -m 5 -o /dev/null -w '%{http_code}' "$1/readyz" || true)
+    fi
+    case $status in
+    200) ;;
+    000) echo "$1 does not answer" ;;
+    401 | 403)
+        kubectl --kubeconfig "$base/admin.conf" --server "$1" --tls-server-name kubernetes --request-timeout 5s get --raw /readyz \
+            >/dev/null 2>&1 || echo "kubectl with $base/admin.conf cannot get $1/readyz"
+        ;;
+    *) echo "$1/readyz answers $status" ;;
+    esac
+}
+
+case $1 in
+show) show ;;
+stop) stop ;;
+start) start ;;
+restart) restart ;;
+ready) ready "$2" ;;
+esac
