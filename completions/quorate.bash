@@ -133,7 +133,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live' '2=')
         ;;
     kube)
-        words=(ls get masterleases)
+        words=(ls get masterleases restore restart)
         also=(list)
         ;;
     'kube ls')
@@ -147,6 +147,14 @@ _quorate_at() { # what may stand at a place among the command words
     'kube masterleases')
         flags=(--etcd-prefix)
         kinds=('--etcd-prefix=live')
+        ;;
+    'kube restore')
+        flags=(--namespace --rev --at --snapshot --overwrite --etcd-prefix)
+        kinds=('--namespace=live' '-n=live' '--rev=live' '--at=' '--snapshot=live' '--etcd-prefix=live' '1=live' '2=live')
+        ;;
+    'kube restart')
+        flags=(--file --sudo-password-file --sudo-password-env --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     'kube list')
         flags=(--namespace --rev --etcd-prefix)

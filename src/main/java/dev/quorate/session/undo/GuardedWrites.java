@@ -69,15 +69,16 @@ final class GuardedWrites {
                     left.stream().map(GuardedWrites::look).toList()));
             if (answer.succeeded()) {
                 written += left.size();
-                journal.add(answer.header(), KeyRange.between(left.getFirst().key(), end(left)));
+                journal.add(answer.header(), range(left));
                 return;
             }
             left = unchanged(left, answer);
         }
     }
 
-    private static Bytes end(List<KeyChange> changes) {
-        return KeyRange.after(changes.getLast().key());
+    private static KeyRange range(List<KeyChange> changes) {
+        List<Bytes> sorted = changes.stream().map(KeyChange::key).sorted().toList();
+        return KeyRange.between(sorted.getFirst(), KeyRange.after(sorted.getLast()));
     }
 
     private static Compare unchanged(KeyChange change) {

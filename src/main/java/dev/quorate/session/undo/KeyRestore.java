@@ -53,7 +53,18 @@ public final class KeyRestore {
             return;
         }
         new Confirmation(line).of(new Risk.Disruption(preview.summary("will be")));
-        write(line, changes, new GuardedWrites(connections.client().keys(), leases, journal.begin()));
+        GuardedWrites writes = write(line, leases, each -> each(changes, each));
+        line.print(new RestoredKeysView(writes.written(), writes.refused()));
+        requireNoneRefused(writes.refused());
+    }
+
+    /**
+     * Makes {@code changes} in their order and without leases, for a caller that has shown them and asked.
+     *
+     * @return the keys that were left alone, because somebody changed them in the meantime
+     */
+    public List<Bytes> write(Invocation line, List<KeyChange> changes) {
+        return write(line, Set.of(), changes::forEach).refused();
     }
 
     private static void each(List<KeyChanges.Source> changes, Consumer<KeyChange> consumer) {
@@ -82,9 +93,10 @@ public final class KeyRestore {
         return living;
     }
 
-    private static void write(Invocation line, List<KeyChanges.Source> changes, GuardedWrites writes) {
+    private GuardedWrites write(Invocation line, Set<Long> leases, Consumer<Consumer<KeyChange>> changes) {
+        GuardedWrites writes = new GuardedWrites(connections.client().keys(), leases, journal.begin());
         try {
-            each(changes, writes::add);
+            changes.accept(writes::add);
             writes.flush();
         } catch (OperatorException e) {
             if (writes.written() > 0) {
@@ -94,8 +106,7 @@ public final class KeyRestore {
             }
             throw e;
         }
-        line.print(new RestoredKeysView(writes.written(), writes.refused()));
-        requireNoneRefused(writes.refused());
+        return writes;
     }
 
     private static void requireNoneRefused(List<Bytes> refused) {

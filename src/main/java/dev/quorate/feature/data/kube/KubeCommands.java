@@ -20,13 +20,15 @@ import java.util.Optional;
 
 /** {@code kube ls|get|masterleases}. */
 final class KubeCommands implements CommandGroup {
+    static final String GROUP = "Kubernetes";
+
     private static final Argument<Optional<String>> RESOURCE = Argument.optional(
             "resource",
             ValueTypes.TEXT.completing(CompletionKind.KUBE_RESOURCE),
             "a resource as kubectl names it: pods, deploy, widgets.example.com");
     private static final Argument<String> OBJECT = Argument.required(
             "resource/name", ValueTypes.TEXT.completing(CompletionKind.KUBE_OBJECT), "the object, such as pods/web");
-    private static final Argument<Optional<String>> NAME = Argument.optional(
+    static final Argument<Optional<String>> NAME = Argument.optional(
             "name",
             ValueTypes.TEXT.completing(CompletionKind.KUBE_OBJECT),
             "its name, if only the resource is given before it");
@@ -86,7 +88,7 @@ final class KubeCommands implements CommandGroup {
                                 """)
                         .arguments(OBJECT, NAME)
                         .flags(NAMESPACE, OUTPUT, SECRETS, MANAGED, REVISION, PREFIX)
-                        .inScripts(KubeCommands::resourceAndName)
+                        .inScripts(line -> wanted(line.get(OBJECT), line))
                         .runs(this::get),
                 command("kube masterleases", "Lists the registered API servers and finds stale ones")
                         .details("""
@@ -100,11 +102,10 @@ final class KubeCommands implements CommandGroup {
     }
 
     private static CommandSpec.Builder command(String words, String summary) {
-        return CommandSpec.named(words, summary).group("Kubernetes").answeredByMembers();
+        return CommandSpec.named(words, summary).group(GROUP).answeredByMembers();
     }
 
     private KubeRegistry registry(Invocation line) {
-
         return new KubeRegistry(connections.client().keys(), line.get(PREFIX), line.get(REVISION));
     }
 
@@ -121,28 +122,26 @@ final class KubeCommands implements CommandGroup {
         }
     }
 
-    private void get(Invocation line) {
-        List<String> words = resourceAndName(line);
-        KubeRegistry registry = registry(line);
-        KubeObject object = registry.object(
-                registry.resource(words.getFirst()), line.get(NAMESPACE).orElse("default"), words.getLast());
+    private void get(Invocation line) throws InterruptedException {
+        WantedObject wanted = wanted(line.get(OBJECT), line);
+        KubeObject object = new DeletionSearch(connections.client(), registry(line), wanted).objectOrHint();
         object = line.get(SECRETS) ? object : object.masked();
         object = line.get(MANAGED) ? object : object.withoutManagedFields();
         line.print(new KubeObjectView(object.tree(), line.get(OUTPUT).orElse(KubeObjectView.Output.YAML)));
         object.remarks(!line.get(SECRETS)).forEach(line::note);
     }
 
-    private static List<String> resourceAndName(Values line) {
-        String object =
-                line.get(OBJECT) + line.get(NAME).map(name -> "/" + name).orElse("");
+    /** @param first the first argument of {@code line} */
+    static WantedObject wanted(String first, Values line) {
+        String object = first + line.get(NAME).map(name -> "/" + name).orElse("");
         List<String> words = List.of(object.split("/", -1));
         if (words.size() != 2 || words.contains("")) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     Quoting.of(object) + " is not a resource and a name",
-                    "type kube get pods/NAME -n NAMESPACE; kube ls pods lists the names");
+                    "name it as pods/NAME -n NAMESPACE; kube ls pods lists the names");
         }
-        return words;
+        return new WantedObject(words.getFirst(), line.get(NAMESPACE).orElse("default"), words.getLast());
     }
 
     private void masterLeases(Invocation line) {

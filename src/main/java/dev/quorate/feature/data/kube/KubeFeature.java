@@ -8,11 +8,11 @@ import dev.quorate.kernel.command.CompletionKind;
 import java.util.List;
 import java.util.Map;
 
-/** Commands that read the objects of Kubernetes. */
+/** Commands that read and restore the objects of Kubernetes. */
 public record KubeFeature(SharedServices shared) implements Feature {
     @Override
     public List<CommandGroup> commands() {
-        return List.of(new KubeCommands(shared.connections()));
+        return List.of(new KubeCommands(shared.connections()), new KubeRepairCommands(shared));
     }
 
     @Override

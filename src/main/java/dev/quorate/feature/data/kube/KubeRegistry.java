@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -26,7 +27,7 @@ import java.util.stream.StreamSupport;
  * @param prefix of all keys; a slash is added to its end if there is none
  * @param revision to read at, 0 for the newest
  */
-record KubeRegistry(Keys keys, String prefix, long revision) {
+record KubeRegistry(Keys keys, String prefix, long revision) implements ObjectStore {
     private static final int NAMESPACES_NAMED = 5;
 
     KubeRegistry {
@@ -34,7 +35,32 @@ record KubeRegistry(Keys keys, String prefix, long revision) {
     }
 
     /** @param namespace empty for an object that belongs to none */
-    record ObjectName(String namespace, String name) {}
+    record ObjectName(String namespace, String name) {
+        /** @param path a key without the API server's prefix */
+        static ObjectName ofPath(String path) {
+            String[] parts =
+                    path.substring(KubeResource.ofKey(path).path().length()).split("/", 3);
+            return new ObjectName(parts.length == 3 ? parts[1] : "", parts[parts.length - 1]);
+        }
+    }
+
+    KubeRegistry atRevision(long other) {
+        return new KubeRegistry(keys, prefix, other);
+    }
+
+    @Override
+    public Optional<StoredObject> at(String path) {
+        return keys.range(request(KeyRange.single(Bytes.of(prefix + path)))).keyValues().stream()
+                .findFirst()
+                .map(stored -> StoredObject.of(stored, prefix));
+    }
+
+    @Override
+    public void eachBelow(String path, Consumer<StoredObject> reader) {
+        try (RangePages objects = below(path)) {
+            objects.keyValues().forEach(stored -> reader.accept(StoredObject.of(stored, prefix)));
+        }
+    }
 
     /** Every key whose name continues with {@code path} after the prefix. The caller closes the result. */
     RangePages below(String path) {
@@ -53,13 +79,11 @@ record KubeRegistry(Keys keys, String prefix, long revision) {
     }
 
     ObjectName nameOf(KeyValue stored) {
-        String[] parts =
-                path(stored).substring(resourceOf(stored).path().length()).split("/", 3);
-        return new ObjectName(parts.length == 3 ? parts[1] : "", parts[parts.length - 1]);
+        return ObjectName.ofPath(path(stored));
     }
 
     KubeValue decode(KeyValue stored) {
-        return KubeValue.of(stored, prefix).orElseGet(() -> new KubeValue.Unreadable("unknown format"));
+        return StoredObject.of(stored, prefix).value();
     }
 
     /** @throws OperatorException unless {@code word} names exactly one resource that has objects */
@@ -68,34 +92,20 @@ record KubeRegistry(Keys keys, String prefix, long revision) {
         if (first(range(word + "/")).map(this::resourceOf).equals(Optional.of(literal))) {
             return literal;
         }
+        requireAny();
         List<KubeResource> all = resources();
-        List<KubeResource> called =
-                all.stream().filter(each -> each.isCalled(word)).toList();
-        if (called.isEmpty()) {
-            throw OperatorException.of(
-                    ExitCode.MISSING,
-                    "no objects of a resource " + Quoting.of(word) + " are stored",
-                    Nearest.to(word, names(all))
-                            .map(near -> "did you mean " + near + "?")
-                            .orElse("kube ls lists the resources"));
-        }
-        // As in kubectl, a built-in resource comes before custom ones of the same name.
-        return called.stream()
-                .filter(each -> called.size() == 1 || each.isCustom() == word.contains("."))
-                .findFirst()
+        return KubeResource.called(word, all)
                 .orElseThrow(() -> OperatorException.of(
-                        ExitCode.BAD_ARGUMENTS,
-                        "several resources are called " + Quoting.of(word),
-                        "name one of " + String.join(", ", names(called))));
-    }
-
-    private static List<String> names(List<KubeResource> resources) {
-        return resources.stream().map(KubeResource::name).toList();
+                        ExitCode.MISSING,
+                        "no objects of a resource " + Quoting.of(word) + " are stored",
+                        Nearest.to(word, all.stream().map(KubeResource::name).toList())
+                                .map(near -> "did you mean " + near + "?")
+                                .orElse("kube ls lists the resources")));
     }
 
     /** Reads one key of each resource. */
-    List<KubeResource> resources() {
-        requireAny();
+    @Override
+    public List<KubeResource> resources() {
         Set<KubeResource> found = new LinkedHashSet<>();
         Optional<KeyValue> next = first(range(""));
         while (next.isPresent()) {
@@ -127,8 +137,8 @@ record KubeRegistry(Keys keys, String prefix, long revision) {
      */
     KubeObject object(KubeResource resource, String namespace, String name) {
         KeyValue stored = Stream.of(namespace + "/" + name, name)
-                .map(rest -> KeyRange.single(Bytes.of(prefix + resource.path() + "/" + rest)))
-                .flatMap(key -> keys.range(request(key)).keyValues().stream())
+                .flatMap(rest -> at(resource.path() + "/" + rest).stream())
+                .map(StoredObject::stored)
                 .findFirst()
                 .orElseThrow(() -> missing(resource, name));
         String key = Quoting.of(stored.key().unsafeArray());
@@ -154,7 +164,8 @@ record KubeRegistry(Keys keys, String prefix, long revision) {
                     ExitCode.MISSING,
                     Quoting.of(resource.name() + "/" + name) + " not found",
                     elsewhere.isEmpty()
-                            ? "kube ls " + Quoting.of(resource.name()) + " lists the objects"
+                            ? "kube ls " + Quoting.of(resource.name())
+                                    + " lists the objects; if it was deleted, --rev shows it at an earlier revision"
                             : "it is in another namespace: use " + elsewhere);
         }
     }

@@ -1,8 +1,12 @@
 package dev.quorate.feature.data.kube;
 
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.Quoting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A resource of Kubernetes, such as pods.
@@ -53,6 +57,32 @@ record KubeResource(String path) {
         String[] parts = key.split("/", 3);
         boolean grouped = parts.length == 3 && (parts[0].contains(".") || parts[0].equals("services"));
         return new KubeResource(grouped ? parts[0] + "/" + parts[1] : parts[0]);
+    }
+
+    /**
+     * The one of {@code all} that {@code word} names. As in kubectl, a built-in resource comes before custom ones of the same name.
+     *
+     * @throws OperatorException if it names several
+     */
+    static Optional<KubeResource> called(String word, List<KubeResource> all) {
+        List<KubeResource> called =
+                all.stream().filter(each -> each.isCalled(word)).toList();
+        if (called.size() < 2) {
+            return called.stream().findFirst();
+        }
+        List<KubeResource> meant = called.stream()
+                .filter(each -> each.isCustom() == word.contains("."))
+                .toList();
+        if (meant.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "several resources are called " + Quoting.of(word),
+                    "name one of "
+                            + String.join(
+                                    ", ",
+                                    called.stream().map(KubeResource::name).toList()));
+        }
+        return Optional.of(meant.getFirst());
     }
 
     /** Its name in kubectl: {@code nodes}, {@code widgets.example.com}. */

@@ -1,4 +1,4 @@
-/** The {@code kube} commands, which read the objects of Kubernetes from etcd without an API server. They never write. */
+/** The {@code kube} commands, which read and restore the objects of Kubernetes without an API server. No value is ever encoded here. */
 @NullMarked
 package dev.quorate.feature.data.kube;
 

@@ -48,7 +48,9 @@ class KubernetesAdviceTest {
 
         Assessment found = KubernetesAdvice.with(new RecoveryAdvice(down, recovery).assess(), STOPPED);
 
-        assertThat(found.advice()).map(Advice::command).containsExactly("recover restore /a.db prod", "recover abort prod");
+        assertThat(found.advice())
+                .map(Advice::command)
+                .containsExactly("recover restore /a.db prod", "recover abort prod");
         assertThat(found.reasons()).contains("stopped");
     }
 }

@@ -1,0 +1,146 @@
+package dev.quorate.feature.data.kube;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.history.ClusterPast;
+import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.change.kubernetes.ApiServers;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.session.passphrase.SudoFlags;
+import dev.quorate.session.undo.KeyRestore;
+import dev.quorate.session.undo.UndoJournal;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code kube restore|restart}. */
+final class KubeRepairCommands implements CommandGroup {
+    private static final Argument<Optional<String>> OBJECT = Argument.optional(
+            "resource/name",
+            ValueTypes.TEXT.completing(CompletionKind.KUBE_OBJECT),
+            "one object, such as secrets/db; without it, the whole namespace");
+    private static final Flag<Optional<Long>> REVISION = Flag.optional(
+            "rev",
+            ValueTypes.DECIMAL.named("revision").completing(CompletionKind.REVISION),
+            "the revision to restore from (default: the last before the deletion)");
+    private static final Flag<Optional<String>> SNAPSHOT = Flag.optional(
+            "snapshot",
+            ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
+            "the snapshot or continuous backup to restore from");
+    private static final Flag<Boolean> OVERWRITE =
+            Flag.bool("overwrite", "also replace objects that exist and have changed since");
+
+    private static final String RESTORE = """
+        Shows the objects and asks. Creates those that are missing or being deleted, with their encrypted Secrets and custom \
+        resources, and never deletes one. Objects that had a lease, as events do, are left out. One object that is named with \
+        --rev, --at or --snapshot is replaced if it exists. kv revert --last undoes it.
+
+        Kubernetes compacts its history every 5 minutes; after that, only a snapshot has the objects.
+
+          kube restore --namespace shop
+          kube restore secrets/db -n shop --snapshot backup.db
+        """;
+    private static final String RESTART = """
+        For API servers that are static pods on the hosts of members. Restarts one at a time, with its controller manager, \
+        scheduler and kubelet, and waits until it is ready. Starts those that an interrupted recovery has left stopped.
+
+          kube restart prod --dry-run
+        """;
+
+    private final SharedServices shared;
+    private final ClusterChoice choice;
+
+    KubeRepairCommands(SharedServices shared) {
+        this.shared = shared;
+        this.choice = new ClusterChoice(shared.home(), shared.sessions());
+    }
+
+    @Override
+    public List<CommandSpec> commands() {
+        return List.of(
+                CommandSpec.named("kube restore", "Restores a deleted namespace or object of Kubernetes")
+                        .group(KubeCommands.GROUP)
+                        .details(RESTORE)
+                        .answeredByMembers()
+                        .sends("KV.Txn")
+                        .effect(Effect.WRITES)
+                        .arguments(OBJECT, KubeCommands.NAME)
+                        .flags(
+                                KubeCommands.NAMESPACE,
+                                REVISION,
+                                ClusterPast.AT,
+                                SNAPSHOT,
+                                OVERWRITE,
+                                KubeCommands.PREFIX)
+                        .inScripts(KubeRepairCommands::wanted)
+                        .runs(this::restore),
+                CommandSpec.named(RestartApiServers.NAME, "Restarts the API servers of Kubernetes, one at a time")
+                        .group(KubeCommands.GROUP)
+                        .details(RESTART)
+                        .longRunning()
+                        .effect(Effect.DISRUPTS)
+                        .changes(choice::target)
+                        .arguments(ClusterChoice.NAME)
+                        .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE)
+                        .runs(line -> shared.operations()
+                                .run(line, choice.cluster(line), new RestartApiServers(new ApiServers()))));
+    }
+
+    private void restore(Invocation line) throws InterruptedException {
+        WantedObject wanted = wanted(line);
+        EtcdClient client = shared.connections().client();
+        var now = new KubeRegistry(client.keys(), line.get(KubeCommands.PREFIX), 0);
+        var journal = new UndoJournal(shared.home(), shared.sessions(), shared.clock());
+        read(line, new RestoreSources(client, now, shared.past(), wanted, line::note))
+                .run(line, new KeyRestore(shared.connections(), journal));
+    }
+
+    private static ObjectRestore read(Invocation line, RestoreSources sources) throws InterruptedException {
+        boolean overwrite = line.get(OVERWRITE) || !sources.wanted().isNamespace();
+        if (line.get(SNAPSHOT).isPresent()) {
+            return sources.inSnapshot(
+                    line.get(SNAPSHOT).get(), line.get(ClusterPast.AT), line.get(REVISION), overwrite);
+        }
+        if (line.get(ClusterPast.AT).isPresent()) {
+            return sources.atTime(line.get(ClusterPast.AT).get(), overwrite);
+        }
+        return line.get(REVISION).isPresent()
+                ? sources.atRevision(line.get(REVISION).get(), overwrite)
+                : sources.beforeDeletion(line.get(OVERWRITE));
+    }
+
+    private static WantedObject wanted(Values line) {
+        requireOneSource(line);
+        Optional<String> namespace = line.get(KubeCommands.NAMESPACE);
+        if (line.get(OBJECT).isPresent()) {
+            return KubeCommands.wanted(line.get(OBJECT).get(), line);
+        }
+        return namespace
+                .filter(name -> !name.isEmpty() && !name.contains("/"))
+                .map(WantedObject::namespace)
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS,
+                        "kube restore needs a namespace or an object",
+                        "type kube restore --namespace NAME, or kube restore secrets/NAME -n NAMESPACE"));
+    }
+
+    private static void requireOneSource(Values line) {
+        if (line.given(REVISION) && line.given(ClusterPast.AT)) {
+            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "--at and --rev exclude each other", "use one of them");
+        }
+        if (line.get(REVISION).filter(revision -> revision < 1).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "--rev must be 1 or more", "kv history KEY shows the revisions of a key");
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.quorate.feature.data.kube;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.feature.data.kube.RestoredObjects.Action;
+import dev.quorate.feature.data.kube.RestoredObjects.Entry;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.undo.KeyRestore;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Shows the objects that would be restored, asks, and writes their stored bytes under their own keys. Encrypted values stay
+ * valid that way, since the key is part of what the API server authenticates.
+ *
+ * @param from the flag that names the source: {@code --rev 41}
+ */
+record ObjectRestore(RestoredObjects objects, List<String> warnings, String from) {
+    private static final int NAMED = 5;
+
+    /** @param root the wanted object in {@code source} */
+    static ObjectRestore of(StoredObject root, ObjectStore source, ObjectStore now, String from, boolean overwrite) {
+        requireRestorable(root, now, from);
+        RestoredObjects objects = RestoredObjects.of(root, source, now, overwrite);
+        List<StoredObject> written =
+                objects.writes().stream().map(Entry::earlier).toList();
+        return new ObjectRestore(objects, new RestoreWarnings(written, source, now, from).all(), from);
+    }
+
+    private static void requireRestorable(StoredObject root, ObjectStore now, String from) {
+        if (root.stored().lease() != 0) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    root.title() + " had a lease, and would never expire without it",
+                    "read it with kube get --rev, or with snapshot get");
+        }
+        String namespace = root.name().namespace();
+        if (!namespace.isEmpty()
+                && now.at(StoredObject.namespacePath(namespace))
+                        .filter(found -> !found.isTerminating())
+                        .isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.MISSING,
+                    "the namespace %s of %s is deleted".formatted(Quoting.of(namespace), root.title()),
+                    "restore all of it: kube restore %s %s; or first create it with kubectl"
+                            .formatted(WantedObject.namespace(namespace).words(), from));
+        }
+    }
+
+    void run(Invocation line, KeyRestore keys) {
+        List<Entry> writes = objects.writes();
+        if (line.dryRun()) {
+            line.print(objects);
+        } else {
+            line.preview(objects);
+        }
+        noteOthers(line);
+        warnings.forEach(line::note);
+        if (line.dryRun()) {
+            line.note("%s would be restored with %s".formatted(RestoreResultView.objects(writes.size()), from));
+        } else if (writes.isEmpty()) {
+            line.print(new RestoreResultView(0));
+        } else {
+            new Confirmation(line).of(new Risk.Disruption(consequence(writes.size())));
+            write(line, keys, writes);
+        }
+    }
+
+    private void noteOthers(Invocation line) {
+        if (objects.count(Action.SAME) > 0) {
+            line.note("unchanged: " + RestoreResultView.objects(objects.count(Action.SAME)));
+        }
+        if (objects.count(Action.LEASED) > 0) {
+            line.note("left out, as they had a lease (events): "
+                    + RestoreResultView.objects(objects.count(Action.LEASED)));
+        }
+        if (objects.count(Action.KEEP) > 0) {
+            line.note("objects that have changed since are left alone; --overwrite replaces them");
+        }
+    }
+
+    private String consequence(int count) {
+        long replaced = objects.count(Action.REPLACE);
+        return "%s will be restored with %s%s"
+                .formatted(
+                        RestoreResultView.objects(count),
+                        from,
+                        replaced == 0 ? "" : ", replacing " + RestoreResultView.objects(replaced));
+    }
+
+    /** It is no failure if a controller was quicker to create an object. */
+    private static void write(Invocation line, KeyRestore keys, List<Entry> writes) {
+        Set<Bytes> refused =
+                Set.copyOf(keys.write(line, writes.stream().map(Entry::change).toList()));
+        line.print(new RestoreResultView(writes.size() - refused.size()));
+        List<Entry> left = writes.stream()
+                .filter(entry -> refused.contains(entry.earlier().stored().key()))
+                .toList();
+        String message = "left alone, as Kubernetes changed them meanwhile: "
+                + left.stream()
+                        .limit(NAMED)
+                        .map(entry -> entry.earlier().title())
+                        .collect(Collectors.joining(", "))
+                + (left.size() > NAMED ? " and " + (left.size() - NAMED) + " more" : "");
+        if (left.stream().anyMatch(entry -> entry.action() == Action.REPLACE)) {
+            throw OperatorException.of(ExitCode.ERROR, message, "run the line again");
+        }
+        if (!left.isEmpty()) {
+            line.note(message);
+        }
+        if (writes.getFirst().earlier().isNamespace() && writes.getFirst().action() == Action.REPLACE) {
+            line.note("if Kubernetes was still emptying the namespace, run the line again with the same source");
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package dev.quorate.feature.data.kube;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.kubernetes.ApiServers;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+
+/** Restarts the API servers on the hosts of members. */
+record RestartApiServers(ApiServers apiServers) implements ClusterOperation {
+    static final String NAME = "kube restart";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public boolean needs(NodeSpec member, KnownCluster cluster) {
+        return false;
+    }
+
+    @Override
+    public void survey(OperationContext cluster) throws InterruptedException {
+        apiServers.survey(cluster);
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        return List.of(Stage.of(new CheckEtcdServes(cluster.etcd())), apiServers.restart());
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption("each API server is down for some seconds; running pods are not affected");
+    }
+
+    /** Whoever relies on the restart must not be told that it has succeeded. */
+    @Override
+    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        report.requireClear();
+        if (apiServers.names().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.MISSING,
+                    "no host of %s has a static pod of an API server that uses it"
+                            .formatted(cluster.spec().name()),
+                    "restart the API servers where they run; kube masterleases lists their addresses");
+        }
+    }
+
+    /** An API server that runs still answers from its cache, but none starts without etcd. */
+    private record CheckEtcdServes(RunningCluster cluster) implements CheckStep {
+        @Override
+        public String title() {
+            return "check quorum";
+        }
+
+        @Override
+        public String target() {
+            return cluster.name();
+        }
+
+        @Override
+        public StepState inspect() throws InterruptedException {
+            return cluster.look().quorum()
+                    ? StepState.done()
+                    : StepState.blocked(
+                            "etcd has no quorum, so no API server would start", "run recover " + cluster.name());
+        }
+    }
+}

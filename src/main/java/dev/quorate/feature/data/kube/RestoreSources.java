@@ -1,0 +1,164 @@
+package dev.quorate.feature.data.kube;
+
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.time.PointInTime;
+import dev.quorate.change.history.ClusterPast;
+import dev.quorate.change.history.PastKeys;
+import dev.quorate.change.history.SnapshotPast;
+import dev.quorate.change.snapshot.SnapshotFolder;
+import dev.quorate.format.kubernetes.KubeObject;
+import dev.quorate.kernel.output.Quoting;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Reads what {@code kube restore} writes: from a revision, a time, a snapshot, or from before the deletion. */
+record RestoreSources(
+        EtcdClient client, KubeRegistry now, ClusterPast past, WantedObject wanted, Consumer<String> notes) {
+    /** Each is read whole. */
+    private static final int SNAPSHOTS_READ = 10;
+
+    private static final int SNAPSHOTS_NAMED = 3;
+
+    ObjectRestore atRevision(long revision, boolean overwrite) {
+        try {
+            return from(now.atRevision(revision), "--rev " + revision, overwrite);
+        } catch (OperatorException e) {
+            throw explained(e, "revision " + revision + " is compacted");
+        }
+    }
+
+    /** @param word a snapshot, a directory of them, or the place of a continuous backup */
+    ObjectRestore inSnapshot(String word, Optional<PointInTime> time, Optional<Long> revision, boolean overwrite)
+            throws InterruptedException {
+        try (SnapshotPast snapshot = past.inSnapshots().of(word, time, revision, notes)) {
+            return from(snapshot, overwrite);
+        }
+    }
+
+    ObjectRestore atTime(PointInTime time, boolean overwrite) throws InterruptedException {
+        try (PastKeys keys = past.at(time, client.keys(), KeyRange.prefix(Bytes.of(now.prefix())), notes)) {
+            return keys instanceof SnapshotPast snapshot
+                    ? from(snapshot, overwrite)
+                    : atRevision(keys.revision(), overwrite);
+        }
+    }
+
+    private ObjectRestore from(SnapshotPast snapshot, boolean overwrite) {
+        snapshot.file().requireUnchanged();
+        String flags = "--snapshot " + Quoting.of(snapshot.name())
+                + (snapshot.revision() == 0 ? "" : " --rev " + snapshot.revision());
+        try (SnapshotObjects objects = new SnapshotObjects(snapshot, now.prefix())) {
+            return from(objects, flags, overwrite);
+        }
+    }
+
+    ObjectRestore beforeDeletion(boolean overwrite) throws InterruptedException {
+        long revision = lastIntact().orElseThrow(this::noDeletion);
+        if (wanted.isNamespace()
+                && wanted.in(now.atRevision(revision))
+                        .filter(namespace -> namespace.value() instanceof KubeObject)
+                        .isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_FEATURE,
+                    wanted.title() + " is encrypted, so it is not known when its deletion began",
+                    "name an earlier revision with --rev; kv history %s lists its versions"
+                            .formatted(Quoting.of(now.prefix() + StoredObject.namespacePath(wanted.name()))));
+        }
+        return atRevision(revision, overwrite);
+    }
+
+    private Optional<Long> lastIntact() throws InterruptedException {
+        DeletionSearch search = new DeletionSearch(client, now, wanted);
+        try {
+            Optional<Long> near = search.lastIntact(DeletionSearch.NEAR);
+            return near.isPresent() ? near : search.lastIntact(DeletionSearch.FAR);
+        } catch (OperatorException e) {
+            throw explained(e, "the revision before the deletion of " + wanted.title() + " is compacted");
+        }
+    }
+
+    private OperatorException noDeletion() {
+        if (wanted.in(now).isPresent()) {
+            return OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    wanted.title() + " exists, and was not deleted recently",
+                    "say what to restore it from: --rev REVISION or --snapshot FILE");
+        }
+        return OperatorException.of(
+                ExitCode.MISSING,
+                "no deletion of %s is in the recent history; Kubernetes compacts it every 5 minutes"
+                        .formatted(wanted.title()),
+                useSnapshot());
+    }
+
+    private ObjectRestore from(ObjectStore source, String flag, boolean overwrite) {
+        Optional<StoredObject> root = wanted.in(source);
+        if (root.isEmpty() || root.get().isTerminating()) {
+            throw OperatorException.of(
+                    ExitCode.MISSING,
+                    "%s %s with %s"
+                            .formatted(wanted.title(), root.isEmpty() ? "is not found" : "is being deleted", flag),
+                    "name an earlier source, or none to use the revision before its deletion: kube restore "
+                            + wanted.words());
+        }
+        return ObjectRestore.of(root.get(), source, now, flag, overwrite);
+    }
+
+    private OperatorException explained(OperatorException failure, String compacted) {
+        return failure.failure().refusal() == Refusal.COMPACTED
+                ? OperatorException.of(ExitCode.ERROR, compacted, useSnapshot())
+                : failure;
+    }
+
+    private String useSnapshot() {
+        if (past.backups().known().all().isEmpty()) {
+            return snapshotsThatHaveIt();
+        }
+        return "use the continuous backup: kube restore %s --at TIME; or: %s"
+                .formatted(wanted.words(), snapshotsThatHaveIt());
+    }
+
+    private SnapshotFolder folder() {
+        return past.backups().locations().folder();
+    }
+
+    private String snapshotsThatHaveIt() {
+        List<String> all = folder().names();
+        List<String> having = all.stream()
+                .limit(SNAPSHOTS_READ)
+                .filter(this::hasIt)
+                .limit(SNAPSHOTS_NAMED)
+                .map(Quoting::of)
+                .toList();
+        String line = "kube restore " + wanted.words() + " --snapshot ";
+        if (having.isEmpty()) {
+            return "%s; name one that has it: %sFILE"
+                    .formatted(
+                            all.isEmpty()
+                                    ? "no snapshot of this cluster is on this machine"
+                                    : "it is in none of the newest snapshots on this machine",
+                            line);
+        }
+        return "use a snapshot that has it: " + line + having.getFirst()
+                + (having.size() == 1 ? "" : "; older ones: " + String.join(", ", having.subList(1, having.size())));
+    }
+
+    /** A snapshot that cannot be read does not have it. */
+    private boolean hasIt(String name) {
+        try (SnapshotObjects objects =
+                new SnapshotObjects(new SnapshotPast(name, folder().existing(name), 0, () -> {}), now.prefix())) {
+            return wanted.in(objects).filter(found -> !found.isTerminating()).isPresent();
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return false;
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package dev.quorate.feature.data.kube;
+
+import dev.quorate.format.kubernetes.KubeValue;
+import dev.quorate.kernel.output.Quoting;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * What restored objects need from outside themselves, and may not find. The API server would check some of it, but is not asked.
+ *
+ * @param from the flag that names the source, for lines in hints
+ */
+record RestoreWarnings(List<StoredObject> restored, ObjectStore source, ObjectStore now, String from) {
+    private static final String SERVICES = "services/specs/";
+
+    List<String> all() {
+        return Stream.of(otherCluster(), definitions(), owners(), volumes(), addresses(), encryption())
+                .flatMap(each -> each)
+                .map(text -> "warning: " + text)
+                .toList();
+    }
+
+    private Stream<String> otherCluster() {
+        Set<List<String>> ids = new HashSet<>();
+        Stream.of(source, now)
+                .flatMap(store -> store.at(StoredObject.namespacePath("kube-system")).stream())
+                .forEach(namespace -> ids.add(namespace.texts("metadata", "uid")));
+        return Stream.of("the objects are from another Kubernetes cluster").filter(_ -> ids.size() > 1);
+    }
+
+    private boolean isGone(String path) {
+        return source.at(path).isPresent()
+                && now.at(path).filter(found -> !found.isTerminating()).isEmpty();
+    }
+
+    private Stream<String> definitions() {
+        return restored.stream()
+                .map(StoredObject::resource)
+                .distinct()
+                .map(KubeResource::name)
+                .filter(name -> isGone("apiextensions.k8s.io/customresourcedefinitions/" + name))
+                .map(name -> "the definition of %s is gone, so Kubernetes will not show them: kube restore %s %s"
+                        .formatted(Quoting.of(name), Quoting.of("crd/" + name), from));
+    }
+
+    /** The objects of a namespace come with their owners. */
+    private Stream<String> owners() {
+        if (restored.size() != 1) {
+            return Stream.empty();
+        }
+        StoredObject object = restored.getFirst();
+        List<String> kinds = object.texts("metadata", "ownerReferences", "kind");
+        List<String> names = object.texts("metadata", "ownerReferences", "name");
+        List<String> ids = object.texts("metadata", "ownerReferences", "uid");
+        List<String> gone = new ArrayList<>();
+        for (int index = 0; index < Math.min(kinds.size(), names.size()); index++) {
+            var owner = new WantedObject(kinds.get(index), object.name().namespace(), names.get(index));
+            if (owner.in(now)
+                    .filter(found -> ids.containsAll(found.texts("metadata", "uid")))
+                    .isPresent()) {
+                return Stream.empty();
+            }
+            gone.add("its owner is gone, so Kubernetes will delete it again; first: kube restore %s %s"
+                    .formatted(owner.words(), from));
+        }
+        return gone.stream();
+    }
+
+    private Stream<String> volumes() {
+        return restored.stream()
+                .filter(object -> object.resource().path().equals("persistentvolumeclaims"))
+                .flatMap(claim -> claim.texts("spec", "volumeName").stream()
+                        .filter(volume -> isGone("persistentvolumes/" + volume))
+                        .map(volume -> "the volume of %s is gone; if its storage still exists: kube restore %s %s"
+                                .formatted(claim.title(), Quoting.of("pv/" + volume), from)));
+    }
+
+    private Stream<String> addresses() {
+        List<StoredObject> services = restored.stream()
+                .filter(object -> object.path().startsWith(SERVICES))
+                .toList();
+        List<String> taken = new ArrayList<>();
+        if (!services.isEmpty()) {
+            now.eachBelow(
+                    SERVICES,
+                    other -> services.forEach(own -> conflict(own, other).ifPresent(taken::add)));
+        }
+        return taken.stream();
+    }
+
+    private static Optional<String> conflict(StoredObject own, StoredObject other) {
+        return allocations(own)
+                .filter(each ->
+                        !own.path().equals(other.path()) && allocations(other).anyMatch(each::equals))
+                .findFirst()
+                .map(each -> "%s had %s, which %s in %s has now: delete and create one of them with kubectl"
+                        .formatted(
+                                own.title(),
+                                Quoting.of(each),
+                                other.title(),
+                                Quoting.of(other.name().namespace())));
+    }
+
+    private static Stream<String> allocations(StoredObject service) {
+        return Stream.concat(
+                        service.texts("spec", "clusterIPs").stream(),
+                        service.texts("spec", "ports", "nodePort").stream())
+                .filter(each -> !Set.of("", "None", "0").contains(each));
+    }
+
+    /** One value that the API server cannot decrypt makes it fail to list the whole resource. */
+    private Stream<String> encryption() {
+        return restored.stream()
+                .map(StoredObject::resource)
+                .distinct()
+                .filter(resource -> resource.path().equals("secrets")
+                        || of(resource)
+                                .anyMatch(object ->
+                                        KubeValue.isEncrypted(object.stored().value())))
+                .flatMap(this::encryption);
+    }
+
+    private Stream<String> encryption(KubeResource resource) {
+        Set<String> used = new HashSet<>();
+        now.eachBelow(resource.path() + "/", object -> used.add(form(object)));
+        Set<String> needed = new TreeSet<>();
+        of(resource).forEach(object -> needed.add(form(object)));
+        return needed.stream()
+                .filter(form -> !used.isEmpty() && !used.contains(form))
+                .map(form ->
+                        "these %s are %s, and no others are: unless the API server's encryption configuration still has that provider, it will fail to list any"
+                                .formatted(resource.name(), form));
+    }
+
+    private Stream<StoredObject> of(KubeResource resource) {
+        return restored.stream().filter(object -> object.resource().equals(resource));
+    }
+
+    private static String form(StoredObject object) {
+        return KubeValue.isEncrypted(object.stored().value()) ? object.value().description() : "not encrypted";
+    }
+}

@@ -1,0 +1,289 @@
+package dev.quorate.feature.data.kube;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.DeleteRequest;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.KeyValue;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.format.kubernetes.KubeSamples;
+import dev.quorate.testing.Waits;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import dev.quorate.testing.etcd.Shell;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code kube restore} on values that a real API server wrote, which are deleted as Kubernetes does it. etcdctl is the judge. */
+class KubeRestoreIT {
+    private static final String TERMINATING = ",\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"";
+
+    private static EtcdCluster etcd;
+    private static EtcdClient client;
+
+    @TempDir
+    private Path home;
+
+    @BeforeAll
+    static void start() {
+        etcd = EtcdCluster.of(EtcdBinaries.V3_6).start();
+        client = new GrpcClients().connect(etcd.patientSettings());
+    }
+
+    @AfterAll
+    static void stop() {
+        client.close();
+        etcd.close();
+    }
+
+    @BeforeEach
+    void fill() {
+        client.keys().delete(new DeleteRequest(KeyRange.all(), false));
+        client.keys().compact(put("namespaces/shop", object("Namespace", "shop", "")), false);
+        KubeSamples.all().forEach(sample -> client.keys().put(PutRequest.of(sample.key(), sample.value())));
+        put("configmaps/shopping/other", object("ConfigMap", "other", ""));
+    }
+
+    @Test
+    void restoresADeletedNamespaceAndTouchesNothingElse() {
+        String before = stored("/registry/");
+        run("put /registry/events/shop/pulled x --ttl 600");
+        deleteShop();
+        long later = put("namespaces/zoo", object("Namespace", "zoo", ""));
+
+        Program.Result restored = run("kube restore --namespace shop --yes");
+
+        assertThat(restored.output())
+                .contains("widgets.example.com/blue", "encrypted by aescbc")
+                .endsWith("\n11 objects restored\n");
+        assertThat(String.join("\n", restored.error()))
+                .contains("had a lease (events): 1 object")
+                .doesNotContain("warning");
+        assertThat(get("namespaces/zoo").modRevision()).isEqualTo(later);
+        delete("namespaces/zoo");
+        assertThat(stored("/registry/")).isEqualTo(before);
+    }
+
+    @Test
+    void changesNothingWithoutAYesAndCanBeUndone() {
+        deleteShop();
+        String deleted = stored("/registry/");
+
+        assertThat(run("kube restore -n shop --dry-run").output()).contains("secrets/db, create");
+        assertThat(run("kube restore -n shop").status()).isNotZero();
+        assertThat(stored("/registry/")).isEqualTo(deleted);
+
+        assertThat(run("kube restore ns/shop --yes").status()).isZero();
+        assertThat(run("kube restore -n shop --yes").output()).isEqualTo("0 objects restored\n");
+        assertThat(run("kv revert --last --yes").status()).isZero();
+        assertThat(stored("/registry/")).isEqualTo(deleted);
+    }
+
+    @Test
+    void replacesWhatHasChangedOnlyIfAsked() {
+        long before = put("configmaps/shop/a", object("ConfigMap", "old", ""));
+        put("configmaps/shop/a", object("ConfigMap", "new", ""));
+        put("configmaps/shop/later", object("ConfigMap", "later", ""));
+        delete("secrets/shop/db");
+
+        assertThat(run("kube restore -n shop --yes --rev " + before).output()).endsWith("\n1 object restored\n");
+        assertThat(stored("/registry/configmaps/shop/a")).contains("new");
+        run("kube restore -n shop --yes --overwrite --rev " + before);
+
+        assertThat(stored("/registry/configmaps/shop/"))
+                .contains("old", "later")
+                .doesNotContain("new");
+    }
+
+    @Test
+    void restoresANamespaceThatIsStillTerminatingButNotFromThatState() {
+        long marked = put("namespaces/shop", object("Namespace", "shop", TERMINATING));
+        delete("pods/shop/web");
+
+        assertThat(run("kube restore -n shop --yes --rev " + marked).error().getFirst())
+                .endsWith("is being deleted with --rev " + marked);
+        assertThat(run("kube restore -n shop --yes").output()).endsWith("\n2 objects restored\n");
+        assertThat(stored("/registry/namespaces/shop")).doesNotContain("deletionTimestamp");
+    }
+
+    @Test
+    void pointsFromADeletedObjectToItsRevisionAlsoIfItWasTheLastOfItsResource() {
+        String before = stored("/registry/secrets/");
+        long deleted = delete("secrets/shop/db");
+        delete("pods/shop/web");
+
+        assertThat(run("kube get secret/db -n shop").error())
+                .containsExactly(
+                        "Error: secret/db not found: it was deleted",
+                        "Hint: add --rev %d to see it; kube restore secret/db -n shop restores it"
+                                .formatted(deleted - 1));
+        assertThat(run("kube get secret/db -n shop --rev " + (deleted - 1)).output())
+                .contains("kind: Secret");
+        assertThat(run("kube restore secret/db -n shop --yes").output()).endsWith("\n1 object restored\n");
+        assertThat(stored("/registry/secrets/")).isEqualTo(before);
+        assertThat(stored("/registry/pods/")).isEmpty();
+    }
+
+    @Test
+    void afterACompactionNamesTheSnapshotsThatHaveIt() {
+        String before = stored("/registry/");
+        run("connect " + etcd.endpoints().getFirst().text() + " --save prod");
+        Program prod = new Program(home);
+        Path folder = home.resolve("clusters/prod/snapshots");
+        assertThat(prod.run("snapshot", "save", "--context", "prod").status()).isZero();
+        String good = folder.toFile().list((_, name) -> name.endsWith(".db"))[0];
+        long last = deleteShop();
+        prod.run("snapshot", "save", folder.resolve("late.db").toString(), "--context", "prod");
+        client.keys().compact(last, true);
+
+        for (String source : List.of("", " --rev " + (last - 2))) {
+            assertThat(prod.run(("kube restore -n shop --context prod" + source).split(" "))
+                            .error()
+                            .getLast())
+                    .isEqualTo("Hint: use a snapshot that has it: kube restore --namespace shop --snapshot " + good);
+        }
+        assertThat(prod.run(("kube restore -n shop --yes --context prod --snapshot " + good).split(" "))
+                        .status())
+                .isZero();
+        assertThat(stored("/registry/")).isEqualTo(before);
+    }
+
+    @Test
+    void restoresTheObjectsOfATime() {
+        String before = stored("/registry/");
+        run("connect " + etcd.endpoints().getFirst().text() + " --save prod");
+        Program prod = new Program(home);
+        prod.run("snapshot", "save", "--context", "prod");
+        Instant time = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+        Waits.await("a later second").until(() -> Instant.now().isAfter(time.plusSeconds(1)));
+        deleteShop();
+
+        Program.Result restored =
+                prod.run("kube", "restore", "-n", "shop", "--at", time.toString(), "--context", "prod", "--yes");
+
+        assertThat(restored.status()).as(restored.toString()).isZero();
+        assertThat(stored("/registry/")).isEqualTo(before);
+    }
+
+    @Test
+    void writesOwnersBeforeWhatTheyOwnInANamespaceOfSeveralTransactions() {
+        String owned = ",\"ownerReferences\":[{\"uid\":\"owner\",\"kind\":\"StatefulSet\",\"name\":\"owner\"}]";
+        put("statefulsets/shop/owner", object("StatefulSet", "owner", ""));
+        IntStream.range(0, 120).forEach(i -> put("configmaps/shop/c" + i, object("ConfigMap", "c" + i, owned)));
+        deleteShop();
+
+        run("kube restore -n shop --yes");
+
+        assertThat(List.of("namespaces/shop", "statefulsets/shop/owner", "configmaps/shop/c0", "configmaps/shop/c99"))
+                .map(path -> get(path).modRevision())
+                .isSorted();
+        assertThat(get("configmaps/shop/c99").modRevision())
+                .isGreaterThan(get("namespaces/shop").modRevision());
+        delete("statefulsets/shop/owner");
+        delete("configmaps/shop/c1");
+        assertThat(run("kube restore cm/c1 -n shop --dry-run").error().getFirst())
+                .contains("its owner is gone", "kube restore StatefulSet/owner -n shop --rev");
+    }
+
+    @Test
+    void warnsOfWhatTheObjectsNeedFromOutsideTheirNamespace() {
+        deleteShop();
+        delete("apiextensions.k8s.io/customresourcedefinitions/widgets.example.com");
+        put("limitranges/other/limits", "k8s:enc:aescbc:v1:key2:...");
+        client.keys()
+                .put(PutRequest.of(
+                        Bytes.of("/registry/services/specs/other/web"),
+                        KubeSamples.of("services/specs/shop/web").value()));
+
+        assertThat(String.join("\n", run("kube restore -n shop --dry-run").error()))
+                .contains(
+                        "kube restore crd/widgets.example.com --rev",
+                        "these limitranges are encrypted by aescbc with key1, and no others are",
+                        "which services/web in other has now");
+    }
+
+    @Test
+    void refusesWhatItCannotRestore() {
+        run("put /registry/events/shop/pulled x --ttl 600");
+        long before = put("configmaps/shop/a", object("ConfigMap", "a", ""));
+        assertThat(run("kube restore -n shop").error().getFirst()).endsWith("exists, and was not deleted recently");
+        deleteShop();
+        String deleted = stored("/registry/");
+
+        assertThat(run("kube restore events/pulled -n shop --yes").error().getFirst())
+                .contains("had a lease");
+        assertThat(run("kube restore cm/a -n shop --yes --rev " + before)
+                        .error()
+                        .getLast())
+                .contains("kube restore --namespace shop --rev " + before);
+        assertThat(List.of("", " -n shop --rev 0", " -n shop --rev 2 --at 10:00", " -n a/b", " pods"))
+                .allSatisfy(words ->
+                        assertThat(run("kube restore --yes" + words).status()).isEqualTo(128));
+        assertThat(run("kube restore -n sho --yes").status()).isEqualTo(7);
+        assertThat(stored("/registry/")).isEqualTo(deleted);
+    }
+
+    /** Marks the namespace, empties it, and deletes it. */
+    private static long deleteShop() {
+        put("namespaces/shop", object("Namespace", "shop", TERMINATING));
+        client.keys().range(RangeRequest.of(KeyRange.all())).keyValues().stream()
+                .map(each -> each.key().text().replaceFirst("(/shop/).*", "$1"))
+                .filter(key -> key.endsWith("/shop/"))
+                .distinct()
+                .forEach(key -> client.keys().delete(new DeleteRequest(KeyRange.prefix(Bytes.of(key)), false)));
+        put("namespaces/shop", object("Namespace", "shop", TERMINATING + ",\"finalizers\":[]"));
+        return delete("namespaces/shop");
+    }
+
+    private static String object(String kind, String uid, String more) {
+        return "{\"apiVersion\":\"v1\",\"kind\":\"%s\",\"metadata\":{\"uid\":\"%s\"%s}}".formatted(kind, uid, more);
+    }
+
+    private static long put(String path, String value) {
+        return client.keys()
+                .put(PutRequest.of(Bytes.of("/registry/" + path), Bytes.of(value)))
+                .header()
+                .revision();
+    }
+
+    private static long delete(String path) {
+        return client.keys()
+                .delete(new DeleteRequest(KeyRange.single(Bytes.of("/registry/" + path)), false))
+                .header()
+                .revision();
+    }
+
+    private static KeyValue get(String path) {
+        return client.keys()
+                .range(RangeRequest.of(KeyRange.single(Bytes.of("/registry/" + path))))
+                .keyValues()
+                .getFirst();
+    }
+
+    private String stored(String prefix) {
+        String etcdctl =
+                EtcdBinaries.etcd(EtcdBinaries.V3_6).resolveSibling("etcdctl").toString();
+        return Shell.run(
+                home,
+                List.of(etcdctl, "--endpoints", etcd.endpoints().getFirst().text(), "get", "--prefix", prefix));
+    }
+
+    private Program.Result run(String line) {
+        return new Program(home)
+                .with("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text())
+                .run(line.split(" "));
+    }
+}
