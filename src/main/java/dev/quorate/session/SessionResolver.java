@@ -2,6 +2,7 @@ package dev.quorate.session;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointList;
+import dev.quorate.base.concurrent.Lazy;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.session.SettingLayers.Base;
@@ -15,15 +16,31 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Creates sessions from the flags of a line, {@code set}, a saved context, the environment and the defaults, in this
+ * Creates sessions from the flags of a line, {@code set}, a saved context, the environment, the files of kubeadm and the defaults, in this
  * order of precedence. The package's description explains the rules.
  */
 public final class SessionResolver {
 
+    /** With one of these, the operator says where to connect or how, and kubeadm's files are left alone. */
+    private static final List<SettingName> PLACES = List.of(
+            SettingName.ENDPOINTS,
+            SettingName.DISCOVERY_SRV,
+            SettingName.CACERT,
+            SettingName.CERT,
+            SettingName.KEY,
+            SettingName.INSECURE_SKIP_TLS_VERIFY);
+
     private final Map<String, String> environment;
     private final ContextStore contexts;
+    private final Lazy<SettingValues> ofNode;
 
     public SessionResolver(Map<String, String> environment, ContextStore contexts) {
+        this(environment, contexts, Path.of("/"));
+    }
+
+    /** @param root of the file system in which kubeadm's files are looked for */
+    public SessionResolver(Map<String, String> environment, ContextStore contexts, Path root) {
+        this.ofNode = new Lazy<>(new KubeadmDefaults(root)::read);
         this.environment = Map.copyOf(environment);
         this.contexts = contexts;
     }
@@ -73,7 +90,7 @@ public final class SessionResolver {
                 .map(Endpoint::text)
                 .collect(Collectors.joining(","));
         SettingLayers layers = standing.layers();
-        SettingValues line = layers.line();
+        SettingValues line = ofNode(layers).overlaidBy(layers.line());
         if (!sound.isEmpty()) {
             line = line.with(SettingName.ENDPOINTS, sound);
         }
@@ -157,6 +174,19 @@ public final class SessionResolver {
     }
 
     private Optional<SettingValue> find(SettingName name, SettingLayers layers) {
+        return given(name, layers)
+                .or(() -> ofNode(layers).find(name).map(word -> new SettingValue(name, word, SettingSource.kubeadm())))
+                .or(() -> name.fallback().map(word -> new SettingValue(name, word, SettingSource.builtIn())));
+    }
+
+    private SettingValues ofNode(SettingLayers layers) {
+        SettingValues found = ofNode.get();
+        boolean applies = !found.words().isEmpty()
+                && PLACES.stream().allMatch(name -> given(name, layers).isEmpty());
+        return applies ? found : SettingValues.NONE;
+    }
+
+    private Optional<SettingValue> given(SettingName name, SettingLayers layers) {
         return layers.line()
                 .find(name)
                 .map(word -> new SettingValue(name, word, SettingSource.flag(name)))
@@ -165,8 +195,7 @@ public final class SessionResolver {
                         .flatMap(base -> base.values()
                                 .find(name)
                                 .map(word -> new SettingValue(name, word, SettingSource.context(base.name())))))
-                .or(() -> fromEnvironment(name, layers))
-                .or(() -> name.fallback().map(word -> new SettingValue(name, word, SettingSource.builtIn())));
+                .or(() -> fromEnvironment(name, layers));
     }
 
     private Optional<SettingValue> fromEnvironment(SettingName name, SettingLayers layers) {

@@ -13,6 +13,7 @@ public record SettingSource(Kind kind, String detail) {
         SET,
         CONTEXT,
         ENVIRONMENT,
+        KUBEADM,
         DEFAULT
     }
 
@@ -30,6 +31,10 @@ public record SettingSource(Kind kind, String detail) {
 
     static SettingSource context(String name) {
         return new SettingSource(Kind.CONTEXT, name.isEmpty() ? "connect" : "context " + name);
+    }
+
+    static SettingSource kubeadm() {
+        return new SettingSource(Kind.KUBEADM, "kubeadm on this node");
     }
 
     static SettingSource builtIn() {

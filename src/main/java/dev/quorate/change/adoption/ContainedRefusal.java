@@ -5,6 +5,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.nodeconfig.ConfigurationReader;
 import dev.quorate.model.nodeconfig.FoundSettings;
+import dev.quorate.model.nodeconfig.Keeper;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.UnitFile;
 import dev.quorate.model.nodeconfig.UnitName;
@@ -69,11 +70,19 @@ record ContainedRefusal(MemberFolder look, EtcdVersion version) {
                 .distinct()
                 .limit(MOST)
                 .collect(Collectors.joining(","));
+        String withoutHosts = (clients.isEmpty() ? "connect to its endpoints" : "connect to it: connect " + clients)
+                + "; check its files with pki lint --config FILE";
+        if (first.keeper() == Keeper.KUBELET) {
+            return OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the etcd of %s is %s: its cluster file is made from the nodes"
+                            .formatted(names, first.keeper().kind()),
+                    "run 'cluster adopt NAME --hosts NODE'; without SSH, " + withoutHosts);
+        }
         return OperatorException.of(
                 ExitCode.INVALID_INPUT,
                 "the etcd of %s is %s: %s runs it, so quorate does not manage it"
                         .formatted(names, first.keeper().kind(), first.keeper().word()),
-                (clients.isEmpty() ? "connect to its endpoints" : "connect to it: connect " + clients)
-                        + "; check its files with pki lint --config FILE");
+                withoutHosts);
     }
 }

@@ -99,12 +99,19 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         if (found.size() > 1 || !only.isPod() || !missing(found).isEmpty()) {
             return List.of();
         }
-        List<String> callers = new PodInspector(hosts.apply(found.getFirst().reached())).callers(only);
-        return inspect(untried.apply(callers.stream()), Collections.synchronizedMap(new TreeMap<>())).stream()
-                .filter(other -> listed(other.data().stream())
-                        .flatMap(List::stream)
-                        .anyMatch(member -> member.name().equals(only.member().name())))
-                .toList();
+        PodInspector pod = new PodInspector(hosts.apply(found.getFirst().reached()));
+        List<Installed> peers =
+                inspect(untried.apply(pod.callers(only).stream()), Collections.synchronizedMap(new TreeMap<>()))
+                        .stream()
+                        .filter(other -> listed(other.data().stream())
+                                .flatMap(List::stream)
+                                .anyMatch(member ->
+                                        member.name().equals(only.member().name())))
+                        .toList();
+        if (peers.isEmpty()) {
+            pod.requireNoLeaderElsewhere();
+        }
+        return peers;
     }
 
     private Adoption adoption(

@@ -2,6 +2,7 @@ package dev.quorate.change.adoption;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.Listeners;
@@ -9,6 +10,7 @@ import dev.quorate.change.node.MemberManifest;
 import dev.quorate.change.step.host.OtherEtcd;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,6 +18,8 @@ import java.util.stream.Stream;
 
 /** Inspects a host on which no unit starts etcd. Only kubeadm's static pod can be managed there. */
 record PodInspector(Host host) {
+    private static final int LAST_LINES = 50;
+
     /** The unit that an operator names for a static pod. */
     static boolean isKubelet(String unit) {
         return unit.equals("kubelet") || unit.equals("kubelet.service");
@@ -65,6 +69,19 @@ record PodInspector(Host host) {
                         "the image %s on %s has no version in its tag, and its pod does not run"
                                 .formatted(manifest.content().image(), host.name()),
                         "name a node whose pod runs, or write the version into the tag"));
+    }
+
+    /** @throws OperatorException if the pod knows only itself, but ends because the leader of other members expects a longer log */
+    void requireNoLeaderElsewhere() throws InterruptedException {
+        if (new StaticPods(host)
+                .logTail(ServiceSpec.STATIC_PODS.unit(), LAST_LINES).stream()
+                        .anyMatch(line -> line.contains("tocommit("))) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the member on %s has lost its data, and with it the addresses of the other members"
+                            .formatted(host.name()),
+                    "name another control-plane node with --hosts");
+        }
     }
 
     /**

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * The flags of a manifest that must change for a member. These are the options of the cluster file and, for a member that is to
- * join, its initial cluster. Flags that the cluster file never had stay.
+ * join, its initial cluster. Flags that the cluster file never had stay, and so do all options of a manifest that
+ * kubeadm has written for another version.
  */
 public record ManifestEdit(NodeLayout layout, PodManifest manifest) {
     private static final Set<Setting> BEGINNING = Set.of(Setting.INITIAL_CLUSTER, Setting.INITIAL_CLUSTER_STATE);
@@ -45,15 +46,17 @@ public record ManifestEdit(NodeLayout layout, PodManifest manifest) {
         if (!again.changed().isEmpty()
                 || !again.removed().isEmpty()
                 || !refusals().containsAll(again.refusals())) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "cannot change %s in %s"
-                            .formatted(
-                                    flags(Stream.concat(changed().keySet().stream(), removed().stream())),
-                                    manifest.source()),
-                    "write each flag of etcd on a line of its own, as '- --name=value'");
+            throw impossible(manifest, Stream.concat(changed().keySet().stream(), removed().stream()));
         }
         return lines.text();
+    }
+
+    /** The failure of an edit that does not have the effect that it should. */
+    public static OperatorException impossible(PodManifest manifest, Stream<Setting> settings) {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                "cannot change %s in %s".formatted(flags(settings), manifest.source()),
+                "write each flag of etcd once, on a line of its own: - --name=value");
     }
 
     /** The options that only the manifest has, as flags; empty if there are none. */
@@ -70,8 +73,13 @@ public record ManifestEdit(NodeLayout layout, PodManifest manifest) {
         return settings.map(setting -> "--" + setting.flag()).collect(Collectors.joining(", "));
     }
 
-    private static boolean isOption(Setting setting) {
-        return DerivedOptions.of(setting).isEmpty() || TLS.contains(setting);
+    private EtcdVersion version() {
+        return manifest.version().orElse(layout.spec().etcd().version());
+    }
+
+    private boolean isOption(Setting setting) {
+        return version().equals(layout.spec().etcd().version())
+                && (DerivedOptions.of(setting).isEmpty() || TLS.contains(setting));
     }
 
     private Map<Setting, String> changed() {
@@ -91,8 +99,9 @@ public record ManifestEdit(NodeLayout layout, PodManifest manifest) {
                 layout.former().map(node -> node.settings().values().keySet()).orElse(Set.of());
         Set<Setting> known = wanted().keySet();
         return found().keySet().stream()
-                .filter(setting -> isOption(setting) && !known.contains(setting))
-                .filter(setting -> former.contains(setting) || setting.equals(Setting.FORCE_NEW_CLUSTER))
+                .filter(setting -> !known.contains(setting))
+                .filter(setting ->
+                        (isOption(setting) && former.contains(setting)) || setting.equals(Setting.FORCE_NEW_CLUSTER))
                 .toList();
     }
 
@@ -104,7 +113,7 @@ public record ManifestEdit(NodeLayout layout, PodManifest manifest) {
     }
 
     private Map<Setting, String> found() {
-        EtcdVersion version = layout.spec().etcd().version();
+        EtcdVersion version = version();
         NodeSettings found = manifest.settings(version).settings();
         Map<Setting, String> named = new TreeMap<>(
                 (found.fit(version, ConfigurationForm.FLAGS) ? found.namedFor(version, ConfigurationForm.FLAGS) : found)
@@ -115,7 +124,7 @@ public record ManifestEdit(NodeLayout layout, PodManifest manifest) {
 
     /** What keeps etcd from starting with the manifest. */
     private Set<String> refusals() {
-        EtcdVersion version = layout.spec().etcd().version();
+        EtcdVersion version = version();
         FoundSettings found = manifest.settings(version);
         Set<String> refusals = new HashSet<>(found.refusals());
         if (!found.settings().fit(version, ConfigurationForm.FLAGS)) {

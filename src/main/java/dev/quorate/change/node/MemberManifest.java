@@ -34,6 +34,28 @@ public record MemberManifest(StaticPods.ManifestFiles files, PodManifest content
                                 file.facts().mode(), Optional.of(file.facts().owner()))));
     }
 
+    /** @throws OperatorException if the host of {@code node} has none */
+    public static MemberManifest of(Node node) throws InterruptedException {
+        return on(node.host()).orElseThrow(() -> missing().failure());
+    }
+
+    /** The text that the pod gets at its next start. */
+    public String next(Host host) throws InterruptedException {
+        return host.files()
+                .present(files.next())
+                .map(file -> new String(file.content(), StandardCharsets.UTF_8))
+                .orElse(content.text());
+    }
+
+    /** Makes {@code text} the one that the pod gets at its next start. */
+    public void stage(Host host, String text) throws InterruptedException {
+        if (text.equals(content.text())) {
+            host.files().delete(files.next());
+        } else {
+            host.files().write(files.next(), text.getBytes(StandardCharsets.UTF_8), access);
+        }
+    }
+
     /** The refusal of a host without a manifest. */
     public static StepState.Blocked missing() {
         return new StepState.Blocked(

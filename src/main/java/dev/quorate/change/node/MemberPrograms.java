@@ -43,10 +43,7 @@ public record MemberPrograms(Node node) {
         if (!node.isPod()) {
             return installed.resolveSibling("");
         }
-        String image = MemberManifest.on(node.host())
-                .orElseThrow(() -> MemberManifest.missing().failure())
-                .content()
-                .image();
+        String image = MemberManifest.of(node).content().image();
         CommandResult copy =
                 new StaticPods(node.host()).extract(node.service(), image, installed, free.resolve(program));
         if (!copy.succeeded()) {

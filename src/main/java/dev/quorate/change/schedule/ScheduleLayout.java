@@ -43,6 +43,10 @@ public record ScheduleLayout(NodeLayout member) {
         return configuration().resolve("snapshot.sh");
     }
 
+    Path podScript() {
+        return configuration().resolve("pod.sh");
+    }
+
     Path settings() {
         return configuration().resolve("settings");
     }

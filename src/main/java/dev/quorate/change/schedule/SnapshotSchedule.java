@@ -3,7 +3,9 @@ package dev.quorate.change.schedule;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.base.time.DurationText;
+import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.spec.ClusterCertificates;
@@ -67,7 +69,10 @@ public record SnapshotSchedule(
     List<RenderedFile> files(ScheduleLayout layout) {
         List<RenderedFile> files = new ArrayList<>();
         files.add(new RenderedFile(layout.script(), SCRIPT.text(), FileAccess.PRIVATE));
-        files.add(new RenderedFile(layout.settings(), settings(layout.member()), FileAccess.PRIVATE));
+        files.add(new RenderedFile(layout.settings(), settings(layout.member()) + inPod(layout), FileAccess.PRIVATE));
+        if (layout.member().node().isPod()) {
+            files.add(new RenderedFile(layout.podScript(), StaticPods.SCRIPT.text(), FileAccess.PRIVATE));
+        }
         logins.etcd().ifPresent(text -> files.add(new RenderedFile(layout.login(), text, FileAccess.PRIVATE)));
         logins.rclone()
                 .ifPresent(text -> files.add(new RenderedFile(layout.rcloneConfiguration(), text, FileAccess.PRIVATE)));
@@ -94,6 +99,12 @@ public record SnapshotSchedule(
                 + "connected() { \"$@\" " + flags + "; }\n";
     }
 
+    /** The programs of a pod are below the root of its process, which is another one after each restart. */
+    private static String inPod(ScheduleLayout layout) {
+        Node node = layout.member().node();
+        return node.isPod() ? "programs=$(sh %s %s root)$programs\n".formatted(layout.podScript(), node.service()) : "";
+    }
+
     private static String variable(String name, Object value) {
         return name + "=" + ShellCommand.quote(value.toString()) + "\n";
     }
@@ -114,7 +125,9 @@ public record SnapshotSchedule(
                 IOSchedulingPriority=7
                 NoNewPrivileges=yes
                 """.formatted(
-                        layout.member().spec().service().unit(),
+                        layout.member().node().isPod()
+                                ? "kubelet.service"
+                                : layout.member().spec().service().unit(),
                         layout.script(),
                         layout.configuration(),
                         layout.result(),

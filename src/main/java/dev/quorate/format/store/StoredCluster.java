@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param authentication whether authentication is enabled
  * @param roles the permissions of each role, by its name
  * @param leases number of leases
+ * @param removed number of members that were removed
  */
 public record StoredCluster(
         Optional<EtcdVersion> clusterVersion,
@@ -27,7 +28,8 @@ public record StoredCluster(
         List<User> users,
         Map<String, List<Permission>> roles,
         List<Alarm> alarms,
-        long leases) {
+        long leases,
+        long removed) {
 
     /** A user with the names of its roles. */
     public record User(String name, List<String> roles) {}

@@ -27,6 +27,7 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
     private long term;
     private boolean authentication;
     private long leases;
+    private long removed;
 
     @Override
     public void bucket(Slice name) {
@@ -44,6 +45,7 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
             case "authRoles" -> role(StoredMessage.of(value));
             case "alarm" -> alarms.add(alarm(StoredMessage.of(key)));
             case "lease" -> leases++;
+            case "members_removed" -> removed++;
             default -> {
                 // StoredKeys reads the keys; the other buckets contain nothing of use to an operator.
             }
@@ -97,6 +99,6 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
 
     public StoredCluster cluster() {
         return new StoredCluster(
-                clusterVersion, consistentIndex, term, members, authentication, users, roles, alarms, leases);
+                clusterVersion, consistentIndex, term, members, authentication, users, roles, alarms, leases, removed);
     }
 }

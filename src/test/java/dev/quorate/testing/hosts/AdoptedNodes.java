@@ -3,10 +3,11 @@ package dev.quorate.testing.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
-import dev.quorate.testing.BuiltProgram;
+import dev.quorate.change.node.TextDifference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** kubeadm's nodes with an API server on the first, adopted as {@code prod} from that node. */
@@ -20,14 +21,12 @@ public final class AdoptedNodes implements AutoCloseable {
 
     private final KubernetesNodes nodes;
     private final HostedCluster console;
-    private final List<String> atFirst;
+    private final String atFirst;
 
     public AdoptedNodes(Path home) throws IOException {
         nodes = KubernetesNodes.fresh(1);
         console = new HostedCluster(home, nodes.hosts(), KubernetesNodes.NAMES.size());
-        new BuiltProgram(home)
-                .sshConfig("Host *\n  User root\n  IdentityFile %s\n  UserKnownHostsFile %s\n"
-                        .formatted(nodes.hosts().key(), nodes.hosts().knownHosts()));
+        console.allowSsh();
         atFirst = ofKubeadm();
         console.run("cluster adopt prod --hosts " + console.address(1));
     }
@@ -44,10 +43,10 @@ public final class AdoptedNodes implements AutoCloseable {
         return nodes.shell(node, "cat " + MANIFEST);
     }
 
-    private List<String> ofKubeadm() {
+    private String ofKubeadm() {
         return KubernetesNodes.NAMES.stream()
                 .map(node -> nodes.shell(node, OF_KUBEADM))
-                .toList();
+                .collect(Collectors.joining());
     }
 
     /** The members crash and lose their data. Returns when the kubelet has started each of them again. */
@@ -90,7 +89,7 @@ public final class AdoptedNodes implements AutoCloseable {
         nodes.kubectl("label namespace " + kept + " repaired=yes");
         KubernetesNodes.await("all members")
                 .untilAsserted(() -> assertThat(console.run("recover").output()).contains("prod: healthy"));
-        assertThat(ofKubeadm()).isEqualTo(atFirst);
+        assertThat(TextDifference.of(atFirst, ofKubeadm())).isEmpty();
     }
 
     @Override

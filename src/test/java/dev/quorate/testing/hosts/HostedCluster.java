@@ -50,6 +50,13 @@ public record HostedCluster(Path home, TestHosts hosts, int size) implements Aut
         run("cluster up prod --yes");
     }
 
+    /** Lets the operator log in to the hosts as root, without a cluster file. */
+    public void allowSsh() throws IOException {
+        new BuiltProgram(home)
+                .sshConfig("Host *\n  User root\n  IdentityFile %s\n  UserKnownHostsFile %s\n"
+                        .formatted(hosts.key(), hosts.knownHosts()));
+    }
+
     public Path directory() {
         return home.resolve("quorate/clusters/prod");
     }

@@ -6,6 +6,7 @@ import dev.quorate.change.node.MemberPrograms;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepState;
+import java.util.List;
 import java.util.Optional;
 
 /** Checks that the host has the etcd that its member is to run. */
@@ -28,6 +29,14 @@ public record CheckBinaries(Node node) implements CheckStep {
         if (version.isEmpty()) {
             return StepState.blocked(
                     "there is no etcd that runs at " + wanted.etcd(), "put etcd " + wanted.version() + " there");
+        }
+        if (node.isPod() && !version.get().equals(wanted.version())) {
+            // A cluster must be repaired in the middle of kubeadm's upgrade, too.
+            return StepState.leaving(
+                    "",
+                    List.of(
+                            "its image has etcd %s, not %s: 'kubeadm upgrade' changes the version, and 'cluster adopt NAME --hosts NODE --force' the cluster file"
+                                    .formatted(version.get(), wanted.version())));
         }
         if (!version.get().equals(wanted.version())) {
             return StepState.blocked(

@@ -1,6 +1,5 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.change.node.MemberManifest;
 import dev.quorate.change.node.NodeLayout;
@@ -15,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Refuses a node whose manifest is not that of the member in the cluster file. kubeadm owns the member's name, address, paths and
- * image, so a plan never changes them, and would work on the wrong data.
+ * Refuses a node whose manifest is not that of the member in the cluster file. kubeadm owns the member's name, address and
+ * paths, so a plan never changes them, and would work on the wrong data.
  */
 public record CheckManifest(NodeLayout layout) implements CheckStep {
     private static final List<Setting> IDENTITY = List.of(
@@ -59,18 +58,14 @@ public record CheckManifest(NodeLayout layout) implements CheckStep {
     }
 
     /** Done or Blocked. */
-    public StepState judge(MemberManifest found) throws InterruptedException {
+    public StepState judge(MemberManifest found) {
         for (Path twin : found.files().twins()) {
             return StepState.blocked(
                     twin + " defines the same pod, and the kubelet reads every file in that folder",
                     "move it out of " + StaticPods.FOLDER);
         }
-        EtcdVersion wanted = layout.spec().etcd().version();
-        EtcdVersion version = found.version(layout.host()).orElse(wanted);
-        if (!version.equals(wanted)) {
-            return differs("etcd " + version, wanted.toString());
-        }
-        NodeSettings there = found.content().settings(wanted).settings();
+        NodeSettings there =
+                found.content().settings(layout.spec().etcd().version()).settings();
         NodeSettings here = layout.node().settings();
         return IDENTITY.stream()
                 .filter(setting -> !there.get(setting)
@@ -86,7 +81,7 @@ public record CheckManifest(NodeLayout layout) implements CheckStep {
     private StepState differs(String there, String here) {
         return StepState.blocked(
                 "its manifest has %s, but the cluster file has %s".formatted(there, here),
-                "only kubeadm changes that; to follow the manifests, run '%s'"
+                "only kubeadm changes that; give all nodes the same paths and ports, then run '%s'"
                         .formatted(KubeadmJob.adoptAgain(layout.spec())));
     }
 }

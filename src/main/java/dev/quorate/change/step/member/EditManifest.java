@@ -8,7 +8,8 @@ import dev.quorate.change.step.host.CheckManifest;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.KubeadmJob;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Edits the flags in the manifest of a static pod. The edit takes effect when the member is started or restarted: see {@link StaticPods}. */
@@ -34,34 +35,31 @@ public record EditManifest(NodeLayout layout) implements Step {
         }
         ManifestEdit edit = new ManifestEdit(layout, found.get().content());
         String wanted = edit.text();
-        String next = layout.host()
-                .files()
-                .present(found.get().files().next())
-                .map(file -> new String(file.content(), StandardCharsets.UTF_8))
-                .orElse(found.get().content().text());
+        String next = found.get().next(layout.host());
         if (!next.equals(wanted)) {
             return StepState.needed(
                     layout.spec().service().file() + " has other flags", TextDifference.of(next, wanted));
         }
-        return StepState.leaving(
-                "",
-                edit
-                        .unknown()
-                        .map(flags -> "its manifest has %s, which the cluster file lacks: '%s' follows the manifests"
-                                .formatted(flags, KubeadmJob.adoptAgain(layout.spec())))
-                        .stream()
-                        .toList());
+        return StepState.leaving("", differences(found.get(), edit));
+    }
+
+    private List<String> differences(MemberManifest found, ManifestEdit edit) throws InterruptedException {
+        List<String> differences = new ArrayList<>();
+        edit.unknown()
+                .ifPresent(flags ->
+                        differences.add("its manifest has %s, which the cluster file lacks: '%s' follows the manifests"
+                                .formatted(flags, KubeadmJob.adoptAgain(layout.spec()))));
+        if (!found.files().current().equals(layout.spec().service().file())
+                && layout.node().status().alive()) {
+            differences.add("it runs, but its manifest is moved away, to %s: 'cluster restart --member %s' puts it back"
+                    .formatted(found.files().current(), layout.member().name()));
+        }
+        return differences;
     }
 
     @Override
     public void apply() throws InterruptedException {
-        MemberManifest found = MemberManifest.on(layout.host())
-                .orElseThrow(() -> MemberManifest.missing().failure());
-        String wanted = new ManifestEdit(layout, found.content()).text();
-        if (wanted.equals(found.content().text())) {
-            layout.host().files().delete(found.files().next());
-        } else {
-            layout.host().files().write(found.files().next(), wanted.getBytes(StandardCharsets.UTF_8), found.access());
-        }
+        MemberManifest found = MemberManifest.of(layout.node());
+        found.stage(layout.host(), new ManifestEdit(layout, found.content()).text());
     }
 }

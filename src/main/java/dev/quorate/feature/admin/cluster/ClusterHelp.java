@@ -141,12 +141,13 @@ final class ClusterHelp {
     static final String ADOPT = """
         Gets the members from the cluster you are connected to, then inspects each host by SSH: the unit that starts \
         etcd, its configuration files, programs or packages, user, certificates and firewall rules. \
-        Nothing is changed, and private keys are not \
+        Nothing is changed there, and private keys are not \
         read. Differences between members and problems are reported. The connection is saved as a context with the \
         cluster's name.
 
         With --hosts it needs only SSH to one host, so it also works if the cluster is down or hosts are gone. \
-        If you have no client certificate, --copy-certificate copies that of a member, with its key.
+        If you have no client certificate, --copy-certificate copies that of a member, with its key. For the static pods \
+        of kubeadm, its client certificate for health checks is copied even without that flag.
 
         Run cluster drift afterwards to check that the file matches the hosts. To renew the certificates, import \
         their CA with pki import.

@@ -35,7 +35,8 @@ final class HostHelp {
         """;
 
     static final String LOGS = """
-        Times are those of the hosts, in UTC. Users that may not read the journal need --sudo. With -f, a lost \
+        Times are those of the hosts, in UTC. The log of a static pod is read from the kubelet's files. \
+        Users that may not read those or the journal need --sudo. With -f, a lost \
         host is retried until it answers and continues after its last entry.
 
         Examples:

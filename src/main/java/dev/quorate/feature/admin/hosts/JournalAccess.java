@@ -21,13 +21,16 @@ record JournalAccess(State state, String user, String unit, String rest) {
     enum State {
         READABLE,
         UNREADABLE,
-        ABSENT
+        ABSENT,
+
+        /** The unit is a static pod: see {@link PodLog}. */
+        POD
     }
 
     static final ShellScript READ = ShellScript.file("read-journal", "read the journal");
 
     private static final Pattern FIRST_LINE =
-            Pattern.compile("(?s)journal (READABLE|UNREADABLE|ABSENT) (\\S+) ([a-z-]*)\\n(.*)");
+            Pattern.compile("(?s)journal (READABLE|UNREADABLE|ABSENT|POD) (\\S+) ([a-z-]*)\\n(.*)");
 
     private static final String NOT_FOUND = "not-found";
 
@@ -43,6 +46,10 @@ record JournalAccess(State state, String user, String unit, String rest) {
                 : Optional.empty();
     }
 
+    boolean isPod() {
+        return state == State.POD;
+    }
+
     boolean knowsUnit() {
         return !unit.equals(NOT_FOUND);
     }
@@ -51,6 +58,14 @@ record JournalAccess(State state, String user, String unit, String rest) {
     void require(String host) {
         switch (state) {
             case READABLE -> {}
+            case POD -> {
+                if (!user.equals("root")) {
+                    throw OperatorException.of(
+                            ExitCode.ERROR,
+                            "%s may not read the logs of pods on %s".formatted(user, host),
+                            "add --sudo");
+                }
+            }
             case UNREADABLE ->
                 throw OperatorException.of(
                         ExitCode.ERROR,

@@ -27,6 +27,7 @@ final class JournalFollower {
     private final JournalMerger merging;
     private final Consumer<String> note;
     private final JournalExport journal;
+    private final PodLog pod;
     private boolean followed;
     private boolean lost;
 
@@ -36,6 +37,7 @@ final class JournalFollower {
         this.merging = merging;
         this.note = note;
         this.journal = new JournalExport(host.name());
+        this.pod = new PodLog(host, request);
     }
 
     /** Runs until interrupted. Fails if the host cannot be reached at the beginning. */
@@ -61,6 +63,9 @@ final class JournalFollower {
         Taking taking = new Taking();
         int status = host.stream(request.command(journal.cursor()), taking);
         JournalAccess.of(taking.all()).ifPresent(access -> access.require(host.name()));
+        if (JournalAccess.of(taking.all()).filter(JournalAccess::isPod).isPresent()) {
+            pod.follow(merging::add);
+        }
         if (status < SIGNALLED) {
             throw OperatorException.of(
                     ExitCode.ERROR,
@@ -78,10 +83,10 @@ final class JournalFollower {
     }
 
     private void begin(JournalAccess access) {
-        if (access.state() != JournalAccess.State.READABLE) {
+        if (access.state() != JournalAccess.State.READABLE && !access.isPod()) {
             return;
         }
-        if (!followed && !access.knowsUnit()) {
+        if (!followed && !access.knowsUnit() && !access.isPod()) {
             note.accept("%s: systemd does not know %s; waiting for its entries".formatted(host.name(), request.unit()));
         }
         followed = true;

@@ -83,6 +83,14 @@ final class Journals {
         CommandResult result = connections.host(host).run(request.command());
         Optional<JournalAccess> access = JournalAccess.of(result.errorText());
         access.ifPresent(found -> found.require(host.name()));
+        if (access.filter(JournalAccess::isPod).isPresent()) {
+            List<LogEntry> entries = new PodLog(connections.host(host), request).entries();
+            if (entries.isEmpty()) {
+                line.note(host.name()
+                        + ": the pod has no such entries; the kubelet deletes the log of one that is stopped");
+            }
+            return entries;
+        }
         if (!result.succeeded()) {
             String said = access.map(JournalAccess::rest).orElseGet(result::errorText);
             throw OperatorException.of(

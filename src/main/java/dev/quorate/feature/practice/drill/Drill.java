@@ -1,6 +1,7 @@
 package dev.quorate.feature.practice.drill;
 
 import java.util.Locale;
+import java.util.Set;
 
 /** The drills, each with its disaster and the members that it hits. */
 enum Drill {
@@ -47,6 +48,12 @@ enum Drill {
 
     Disaster disaster() {
         return disaster;
+    }
+
+    /** Whether it takes away nodes, or changes certificates, versions or logins: those of static pods belong to kubeadm. */
+    boolean needsOwnHosts() {
+        return Set.of(HOST_LOST, ALL_LOST, CERTIFICATES_EXPIRED, CA_ROTATED, UPGRADE_STOPPED, LOCKED_OUT)
+                .contains(this);
     }
 
     /** Whether no member keeps its data, so that no repair can keep the writes after the snapshot. */

@@ -8,6 +8,8 @@ import dev.quorate.change.node.NodeLayout;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.file.ClusterFiles;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** When a drill may start or end. */
 final class DrillRules {
@@ -44,6 +46,18 @@ final class DrillRules {
                             .formatted(running.drill().word(), cluster.spec().name()),
                     "end it first: drill end " + cluster.spec().name());
         });
+    }
+
+    static void requireFit(KnownCluster cluster, Drill drill) {
+        if (cluster.spec().service().hasPods() && drill.needsOwnHosts()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the drill %s would change what belongs to kubeadm".formatted(drill.word()),
+                    Stream.of(Drill.values())
+                            .filter(other -> !other.needsOwnHosts())
+                            .map(Drill::word)
+                            .collect(Collectors.joining(", ", "static pods have these drills: ", "")));
+        }
     }
 
     static void requireBuilt(KnownCluster cluster) {

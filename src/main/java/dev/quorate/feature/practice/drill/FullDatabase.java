@@ -74,8 +74,7 @@ record FullDatabase() implements Disaster {
 
     @Override
     public List<Stage> undo(DrillContext drill) {
-        return List.of(
-                drill.onVictims(member -> ReplacedFile.configuration(member).restore(drill)));
+        return List.of(drill.onVictims(member -> ReplacedFile.restoreConfiguration(member, drill)));
     }
 
     @Override

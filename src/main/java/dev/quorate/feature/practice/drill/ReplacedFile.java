@@ -28,8 +28,15 @@ record ReplacedFile(NodeLayout member, Path path) {
             new ShellScript("restore a file", "mv -f -- \"$2\" \"$(readlink -f -- \"$1\")\"");
 
     /** The file with the options of {@code member}. */
-    static ReplacedFile configuration(NodeLayout member) {
+    private static ReplacedFile configuration(NodeLayout member) {
         return new ReplacedFile(member, optionsFile(member).path());
+    }
+
+    /** Undoes {@link #configure}. */
+    static Step restoreConfiguration(NodeLayout member, DrillContext drill) {
+        return member.node().isPod()
+                ? new ReplacedManifest(member.node()).restore(drill)
+                : configuration(member).restore(drill);
     }
 
     private static RenderedFile optionsFile(NodeLayout member) {
@@ -41,6 +48,10 @@ record ReplacedFile(NodeLayout member, Path path) {
 
     /** Replaces the {@link #configuration} of {@code member} by one with {@code changed} options. */
     static void configure(NodeLayout member, Map<Setting, String> changed) throws InterruptedException {
+        if (member.node().isPod()) {
+            new ReplacedManifest(member.node()).configure(changed);
+            return;
+        }
         ConfigurationSpec old = member.spec().configuration();
         Map<Setting, String> options = new LinkedHashMap<>(old.options());
         options.putAll(changed);

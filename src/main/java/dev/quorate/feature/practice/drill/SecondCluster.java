@@ -55,7 +55,7 @@ record SecondCluster() implements Disaster {
                         drill.onVictims(
                                 member -> stop(member.node(), drill.record().mark())),
                         drill.onVictims(
-                                member -> ReplacedFile.configuration(member).restore(drill))),
+                                member -> ReplacedFile.restoreConfiguration(member, drill))),
                 DISKS.undo(drill),
                 List.of(drill.onVictims(member -> new PreventEmptyStart(member, false))
                         .onlyIf(!drill.cluster().home().isAdopted())));

@@ -23,6 +23,7 @@ record StartDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) im
 
     @Override
     public List<Stage> plan(OperationContext context) {
+        DrillRules.requireFit(cluster, record.drill());
         DrillContext drill = new DrillContext(context, record, tools);
         Disaster disaster = record.drill().disaster();
         return Stage.sequence(

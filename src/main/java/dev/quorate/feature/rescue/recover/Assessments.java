@@ -28,6 +28,9 @@ record Assessments(EvidenceCollector collector, AuditFile log, Auditor auditor) 
         if (!found.diagnosis().healthy()) {
             found = new SecondAttempt(log.last(LOG_BYTES), auditor.clock().instant()).after(found);
         }
+        if (cluster.known().isPresent()) {
+            found = new CustodyAdvice(found, cluster.known().get().spec()).assess();
+        }
         if (alwaysLogged || !found.diagnosis().healthy()) {
             auditor.recordIfPossible(start, found.evidence().cluster(), found.event(), 0);
         }

@@ -140,7 +140,8 @@ final class EvidenceCollector {
                     .toList();
             // A member that has not noticed the loss of the quorum yet looks healthy, and may have the only data.
             List<NodeLayout> broken = answering.stream()
-                    .filter(layout -> !endpoints.quorum() || !serves(endpoints, layout))
+                    .filter(layout ->
+                            !endpoints.quorum() || !serves(endpoints, layout) || mayBeAlone(endpoints, layout))
                     .toList();
 
             try (var closer = HostAnswers.ask(broken, working, layout -> {
@@ -235,6 +236,16 @@ final class EvidenceCollector {
                 .toList();
     }
 
+    /** See {@link LoneStart}. */
+    private static boolean mayBeAlone(Endpoints endpoints, NodeLayout layout) {
+        return layout.node().isPod()
+                && layout.spec().members().size() > 1
+                && endpoints
+                        .state()
+                        .filter(state -> state.members().size() == 1)
+                        .isPresent();
+    }
+
     private static boolean serves(Endpoints endpoints, NodeLayout layout) {
         return state(endpoints, layout.member().name())
                 .filter(MemberState::healthy)
@@ -284,6 +295,7 @@ final class EvidenceCollector {
                 highest,
                 assessed.known()
                         .filter(_ -> !endpoints.quorum()
+                                || members.stream().anyMatch(LoneStart::isAlone)
                                 || highest.filter(earlier -> OlderData.hasFallen(endpoints.state(), earlier))
                                         .isPresent())
                         .flatMap(known -> snapshots.apply(known.spec().name())),

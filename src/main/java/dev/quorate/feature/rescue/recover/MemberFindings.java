@@ -31,7 +31,8 @@ record MemberFindings(
         List<String> differences,
         CertificateFindings certificates,
         MemberInstallation installation,
-        Optional<Instant> lastBackup) {
+        Optional<Instant> lastBackup,
+        Custody custody) {
 
     MemberFindings {
         differences = List.copyOf(differences);
@@ -49,11 +50,13 @@ record MemberFindings(
                 MemberInstallation.of(node, service),
                 data.filter(DataDirectory::startable).isPresent()
                         ? Optional.empty()
-                        : ScheduleStatus.of(layout).flatMap(ScheduleStatus::age).map(clock.instant()::minus));
+                        : ScheduleStatus.of(layout).flatMap(ScheduleStatus::age).map(clock.instant()::minus),
+                Custody.of(layout, data));
     }
 
     MemberFindings with(DataDirectory other) {
-        return new MemberFindings(Optional.of(other), reason, differences, certificates, installation, lastBackup);
+        return new MemberFindings(
+                Optional.of(other), reason, differences, certificates, installation, lastBackup, custody);
     }
 
     private static List<String> differences(NodeLayout layout, boolean adopted) throws InterruptedException {
@@ -62,7 +65,7 @@ record MemberFindings(
             differences.add("etcd's configuration");
         }
         if (differs(MemberSteps.writeUnit(layout, adopted))) {
-            differences.add("the unit");
+            differences.add(layout.node().isPod() ? "its manifest" : "the unit");
         }
         return differences;
     }

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -66,7 +67,7 @@ record MemberInstallation(
                 : Optional.of(ShellCommand.changes("chown", change));
     }
 
-    /** Not the member itself, which systemd may just have started again. */
+    /** Not the member itself, which systemd or the kubelet may just have started again. */
     private static List<String> portHolders(Node node) throws InterruptedException {
         List<URI> urls = Stream.of(Setting.LISTEN_CLIENT_URLS, Setting.LISTEN_PEER_URLS)
                 .flatMap(setting -> node.settings().list(setting).stream())
@@ -77,7 +78,10 @@ record MemberInstallation(
         if (urls.stream().noneMatch(listeners::taken)) {
             return List.of();
         }
-        return listeners.holders(urls).stream()
+        Set<Listeners.Holder> holders = listeners.holders(urls);
+        Optional<String> own = node.status().process().map(process -> Long.toString(process.pid()));
+        return holders.stream()
+                .filter(holder -> !own.equals(Optional.of(holder.pid())))
                 .filter(holder -> !holder.unit().equals(Optional.of(node.service())))
                 .map(String::valueOf)
                 .toList();

@@ -49,16 +49,18 @@ public record PodManifest(String source, String text) {
      * The settings of its etcd, with paths as the host has them: a restore by hand often gives the volume another directory and
      * leaves {@code --data-dir} as it is.
      *
+     * @param assumed its version, if the tag of the image tells none
      * @throws OperatorException if it is not YAML, or starts no etcd
      */
-    public FoundSettings settings(EtcdVersion version) {
-        FoundSettings found =
-                ContainedMembers.read(
-                                source, text, new ConfigurationReader(_ -> Optional.empty(), Optional.of(version)))
-                        .stream()
-                        .findFirst()
-                        .orElseThrow(this::noEtcd)
-                        .settings();
+    public FoundSettings settings(EtcdVersion assumed) {
+        FoundSettings found = ContainedMembers.read(
+                        source,
+                        text,
+                        new ConfigurationReader(_ -> Optional.empty(), version().or(() -> Optional.of(assumed))))
+                .stream()
+                .findFirst()
+                .orElseThrow(this::noEtcd)
+                .settings();
         Map<Path, Path> mounts = mounts(pod());
         NodeSettings onHost = found.settings();
         for (Setting setting : PATHS) {

@@ -11,4 +11,5 @@ awk '/^MemTotal:/ { print "memory=" $2 }' /proc/meminfo
 df -Pk /var/lib | awk 'NR == 2 { print "free=" $4 }'
 awk '{ print "up=" int($1) }' /proc/uptime
 systemctl --version 2>/dev/null | awk 'NR == 1 { print "systemd=" $2 }'
-echo "etcd=$(systemctl is-active etcd 2>/dev/null)"
+state=$(systemctl is-active etcd 2>/dev/null) || [ ! -e /etc/kubernetes/manifests/etcd.yaml ] || state="static pod"
+echo "etcd=$state"

@@ -16,6 +16,13 @@ if [ $state = ABSENT ]; then
         [ ! -d "$folder" ] || [ -x "$folder" ] || state=UNREADABLE
     done
 fi
-echo "journal $state $(id -un) $(systemctl show -p LoadState --value -- "$unit" 2>/dev/null)" >&2
+load=$(systemctl show -p LoadState --value -- "$unit" 2>/dev/null)
+# A static pod of that name writes to files that only root can read.
+if [ "$load" = not-found ]; then
+    for pod in "/etc/kubernetes/manifests/$unit.yaml" "/etc/kubernetes/$unit.yaml.stopped" /var/log/pods/kube-system_"$unit"-*; do
+        if [ -e "$pod" ]; then state=POD; fi
+    done
+fi
+echo "journal $state $(id -un) $load" >&2
 [ $state = READABLE ] || exit 1
 TZ=UTC LC_ALL=C exec journalctl "$@"

@@ -99,9 +99,18 @@ class OtherEtcdE2E {
         describe(cluster, "", "/usr/local/bin");
 
         assertThat(cluster.refused("cluster up prod --yes")).contains(way);
+        assertThat(cluster.console().run("recover", "prod").output()).contains(way);
 
         assertThat(cluster.hosts().disk("etcd1").resolve("usr/local/bin/etcd")).doesNotExist();
         assertThat(cluster.directory().resolve("pki")).doesNotExist();
+    }
+
+    @Test
+    void recoverWithoutAFileNamesThatSystemsOwnWay() throws Exception {
+        put("var/lib/rancher/k3s/server/db/etcd/config", "");
+        cluster.allowSsh();
+
+        assertThat(cluster.refused("recover --hosts " + cluster.address(1))).contains("k3s server --cluster-reset");
     }
 
     @Test

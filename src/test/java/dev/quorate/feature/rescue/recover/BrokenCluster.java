@@ -343,7 +343,8 @@ final class BrokenCluster {
                 differences,
                 new CertificateFindings(List.of(), List.of()),
                 new MemberInstallation(EtcdVersion.parse("3.5.30"), 0, List.of(), Optional.empty()),
-                Optional.empty());
+                Optional.empty(),
+                Custody.OWN);
     }
 
     private static Optional<DataDirectory> data(long term, long index, Optional<String> damage) {
@@ -369,7 +370,7 @@ final class BrokenCluster {
                 .mapToObj(number -> new Member(number, "etcd" + number, List.of(), List.of(), ofLearner && number == 1))
                 .toList();
         StoredCluster cluster =
-                new StoredCluster(Optional.empty(), 10, 2, members, false, List.of(), Map.of(), List.of(), 0);
+                new StoredCluster(Optional.empty(), 10, 2, members, false, List.of(), Map.of(), List.of(), 0, 0);
         return new MemberDatabase(10, Optional.empty(), 20_000, cluster);
     }
 }

@@ -3,9 +3,11 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.adapter.etcd.Advisories;
 import dev.quorate.adapter.etcd.Advisory;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.change.node.MemberPrograms;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,7 +45,12 @@ record CheckInPlace(String cluster, Node member, List<Node> nodes, int voters) i
 
     @Override
     public StepState inspect() throws InterruptedException {
-        EtcdVersion version = member.program().version();
+        if (member.isPod() && member.settings().path(Setting.WAL_DIR).isPresent()) {
+            return StepState.blocked("a static pod with wal-dir cannot be recovered in place", "leave out --in-place");
+        }
+        EtcdVersion version = member.isPod()
+                ? new MemberPrograms(member).version().orElse(member.program().version())
+                : member.program().version();
         Optional<String> problem = unfit(version);
         return problem.isPresent()
                 ? StepState.blocked("in etcd " + version + ", " + problem.get(), "leave out --in-place")

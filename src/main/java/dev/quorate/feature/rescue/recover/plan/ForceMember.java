@@ -58,11 +58,18 @@ record ForceMember(Node node, String mark, Polling patience) implements Step {
     @Override
     public StepState inspect() throws InterruptedException {
         if (isAlone() && !hasRemains()) {
-            return StepState.done("it is the only member, and the drop-in is gone");
+            return StepState.done("it is the only member" + (node.isPod() ? "" : ", and the drop-in is gone"));
         }
         return StepState.needed(
                 "writes that only the other members have are lost",
-                List.of("copy its data to " + copy(), "start it with " + dropIn(), "delete that file and stop it"));
+                node.isPod()
+                        ? List.of(
+                                "copy its data to " + copy(),
+                                "run the etcd of its image on it once, outside of the pod")
+                        : List.of(
+                                "copy its data to " + copy(),
+                                "start it with " + dropIn(),
+                                "delete that file and stop it"));
     }
 
     private boolean isAlone() throws InterruptedException {
@@ -73,6 +80,9 @@ record ForceMember(Node node, String mark, Polling patience) implements Step {
     }
 
     private boolean hasRemains() throws InterruptedException {
+        if (node.isPod()) {
+            return node.host().files().stat(DataSalvage.workDirectory(node)).isPresent();
+        }
         String loaded = node.host()
                 .run(ShellCommand.reads("systemctl", "show", "-p", "DropInPaths", "--", node.service()))
                 .orThrow()
@@ -93,7 +103,11 @@ record ForceMember(Node node, String mark, Polling patience) implements Step {
                         .within(DataSalvage.LIMIT))
                 .orThrow();
         new DataSalvage(Survivors.look(node).orElseThrow()).commit(host, node.logDirectory());
-        start(host);
+        if (node.isPod()) {
+            runOutsideOfPod(host);
+        } else {
+            start(host);
+        }
         boolean alone = patience.until(this::isAlone);
         host.services().stop(node.service());
         host.files().delete(configuration());
@@ -103,6 +117,16 @@ record ForceMember(Node node, String mark, Polling patience) implements Step {
                     "it has not removed the other members: " + LogReason.of(node),
                     "its data as it was is in " + copy());
         }
+    }
+
+    /** A manifest outlives a reboot, and the kubelet would start the pod with the option again and again. */
+    private void runOutsideOfPod(Host host) throws InterruptedException {
+        Path directory = DataSalvage.workDirectory(node);
+        host.run(DataSalvage.COPY.changes("", "", directory)).orThrow();
+        host.run(ShellCommand.changes("ln", "-s", "--", node.dataDirectory(), directory.resolve("data")))
+                .orThrow();
+        DataSalvage.applyLog(node, directory);
+        host.files().delete(directory);
     }
 
     private void start(Host host) throws InterruptedException {

@@ -30,11 +30,13 @@ record HostRestoreTools(EtcdBinaries binaries) {
         return installed.isPresent() ? installed.get() : copied(node.host(), version, free);
     }
 
-    /** An image may lack the program, or a node the means to open it. The release serves then. */
+    /** The tool of an image fits its pod, whatever the cluster file says. An image may lack the program, or a node the means to open it. The release serves then. */
     private static Optional<RestoreTool> ofMember(Node node, Path free) throws InterruptedException {
         EtcdVersion version = node.program().version();
         try {
-            return in(node.host(), new MemberPrograms(node).provide(RestoreTool.nameIn(version), free), version);
+            Path directory = new MemberPrograms(node).provide(RestoreTool.nameIn(version), free);
+            return RestoreTool.in(directory, node.host())
+                    .filter(tool -> node.isPod() ? tool.bumps() == RestoreTool.bumps(version) : fits(tool, version));
         } catch (OperatorException e) {
             if (e.failure().exitCode() != ExitCode.ERROR) {
                 throw e;

@@ -4,6 +4,8 @@ import dev.quorate.change.node.LogReason;
 import dev.quorate.change.node.Node;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.MemberDatabase;
+import dev.quorate.format.datadir.RaftSnapshots;
 import java.util.Optional;
 
 /** Reads the data of a member as thoroughly as a decision about its recovery needs. */
@@ -28,6 +30,20 @@ public final class MemberData {
                 .filter(database -> database.size() > ALWAYS_CHECKED)
                 .isPresent();
         return unchecked && LogReason.fatal(node).isPresent() ? examine(node, Long.MAX_VALUE) : found;
+    }
+
+    /**
+     * Whether {@code node} is a pod whose {@code data} has never had another member. A removal or {@code force-new-cluster} would have
+     * left a trace in the database, and a restore a raft snapshot whose index is the number of members.
+     */
+    public static boolean beganAlone(Node node, DataDirectory data) throws InterruptedException {
+        return node.isPod()
+                && data.database()
+                        .map(MemberDatabase::cluster)
+                        .filter(cluster -> cluster.members().size() <= 1 && cluster.removed() == 0)
+                        .isPresent()
+                && new RaftSnapshots(node.host().files().list(node.data().resolve("snap"))).newestIndex(Long.MAX_VALUE)
+                        != 1;
     }
 
     private static Optional<DataDirectory> examine(Node node, long largest) throws InterruptedException {

@@ -23,9 +23,11 @@ record SurvivorChoice(String cluster, List<Node> nodes, int voters, Optional<Str
     }
 
     Survivors read() throws InterruptedException {
-        List<Survivor> chosen = Survivors.look(nodes.stream()
-                .filter(node -> from.map(node.name()::equals).orElse(true))
-                .toList());
+        List<Survivor> chosen = from.isEmpty()
+                ? Survivors.ofTheCluster(Survivors.look(nodes), voters)
+                : Survivors.look(nodes.stream()
+                        .filter(node -> node.name().equals(from.get()))
+                        .toList());
         boolean needsOthers =
                 from.isPresent() && chosen.stream().anyMatch(each -> each.data().mayGainByOtherDatabase());
         var combined = new CombinedData(

@@ -6,6 +6,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogPosition;
 import dev.quorate.kernel.plan.StepState;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,18 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
      * @param voters number of members that the cluster had, if the data does not tell
      */
     static Survivors of(List<Node> nodes, int voters) throws InterruptedException {
-        return ranked(look(nodes), voters);
+        return ranked(ofTheCluster(look(nodes), voters), voters);
+    }
+
+    /** Without pods that have lost their data and begun again alone: they have the old IDs, and may have the longest log. */
+    static List<Survivor> ofTheCluster(List<Survivor> members, int voters) throws InterruptedException {
+        List<Survivor> kept = new ArrayList<>();
+        for (Survivor member : members) {
+            if (voters == 1 || !MemberData.beganAlone(member.node(), member.data())) {
+                kept.add(member);
+            }
+        }
+        return kept;
     }
 
     /** Those of {@code nodes} that have data. */

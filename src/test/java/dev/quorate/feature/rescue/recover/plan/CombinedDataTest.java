@@ -58,7 +58,7 @@ class CombinedDataTest {
     private static DataDirectory other(long id, long term, long index) {
         var member = new Member(id, "etcd1", List.of(), List.of(), false);
         var stored = new StoredCluster(
-                Optional.empty(), index, term, List.of(member), false, List.of(), Map.of(), List.of(), 0);
+                Optional.empty(), index, term, List.of(member), false, List.of(), Map.of(), List.of(), 0, 0);
         return new DataDirectory(
                 log(0, 0, LogPosition.START, 0),
                 Optional.of(new MemberDatabase(index, Optional.empty(), 0, stored)),

@@ -1,0 +1,31 @@
+package dev.quorate.feature.rescue.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.testing.hosts.AdoptedNodes;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("hosts")
+@Timeout(900)
+class StaticPodsE2E {
+    @Test
+    void theFirstNodeIsAdoptedWithItsPeersAndRepairedAfterItHasLostItsData(@TempDir Path home) throws IOException {
+        try (AdoptedNodes cluster = new AdoptedNodes(home)) {
+            cluster.console().assertNoDrift();
+            cluster.nodes().kubectl("create namespace shop");
+            String second = cluster.manifest("etcd2");
+
+            cluster.loseData("etcd1");
+
+            assertThat(cluster.followRecover()).contains("etcd1");
+            cluster.assertRepaired("shop");
+            assertThat(cluster.manifest("etcd1")).contains("--initial-cluster-state=existing", "etcd2=", "etcd3=");
+            assertThat(cluster.manifest("etcd2")).isEqualTo(second);
+        }
+    }
+}
