@@ -17,6 +17,7 @@
  *
  * <p><b>Context at start:</b> {@code --context NAME}, else {@code QUORATE_CLUSTER}, else none if endpoints are given, else the
  * one used last, else none. Without a context, lines go to 127.0.0.1:2379 as in etcdctl. {@code --context ''} means none.
+ * On a control-plane node, a session without any endpoint or TLS setting gets those of kubeadm, all together or not at all.
  *
  * <p>Passwords are never stored. A context keeps the user and, optionally, the name of a file whose first line is the
  * password. Otherwise the operator is asked for the password when the first connection is made.

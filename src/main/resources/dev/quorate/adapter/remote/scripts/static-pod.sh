@@ -92,7 +92,11 @@ place() {
     found=$(locate)
     [ -n "$found" ] || fail "$manifest is missing: put it back, or let kubeadm write it"
     next=$(next_of "$found")
-    [ "$found" = "$manifest" ] || [ "$found" = "$stopped" ] || { cp -p -- "$found" "$stopped" && found=$stopped; } || exit
+    if [ "$found" != "$manifest" ] && [ "$found" != "$stopped" ]; then
+        cp -P -p -- "$found" "$stopped" || exit
+        [ -n "$(find "$stopped" -type f -user root)" ] || { rm -f -- "$stopped" && fail "$found is no longer a file of root"; }
+        found=$stopped
+    fi
     [ ! -f "$next" ] || mv -f -T -- "$next" "$found" || exit
     [ "$found" = "$manifest" ] || mv -T -- "$found" "$manifest" || exit
     rm -f -- "/etc/kubernetes/$name.yaml.next-"*
