@@ -54,8 +54,7 @@ record SecondCluster() implements Disaster {
                 List.of(
                         drill.onVictims(
                                 member -> stop(member.node(), drill.record().mark())),
-                        drill.onVictims(
-                                member -> ReplacedFile.restoreConfiguration(member, drill))),
+                        drill.onVictims(member -> ReplacedFile.restoreConfiguration(member, drill))),
                 DISKS.undo(drill),
                 List.of(drill.onVictims(member -> new PreventEmptyStart(member, false))
                         .onlyIf(!drill.cluster().home().isAdopted())));

@@ -76,7 +76,9 @@ final class Assessor {
     }
 
     private Assessment assess() {
-return new LoneStart(evidence).assess().or(new OldCluster(evidence)::assess)
+        return new LoneStart(evidence)
+                .assess()
+                .or(new OldCluster(evidence)::assess)
                 .or(this::split)
                 .or(this::lockedOut)
                 .or(this::expired)

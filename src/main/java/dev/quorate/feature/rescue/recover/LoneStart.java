@@ -20,7 +20,6 @@ record LoneStart(ClusterEvidence evidence) {
         return member.findings().filter(found -> found.custody().alone()).isPresent();
     }
 
-    /** Empty if the others still have a quorum: then it is only a stray member. */
     Optional<Assessment> assess() {
         List<MemberEvidence> joined = evidence.members().stream()
                 .filter(member -> !evidence.history().outsiders().contains(member.name()))
@@ -28,23 +27,41 @@ record LoneStart(ClusterEvidence evidence) {
         List<MemberEvidence> alone = joined.stream().filter(LoneStart::isAlone).toList();
         List<MemberEvidence> others =
                 joined.stream().filter(member -> !isAlone(member)).toList();
-        if (alone.isEmpty()
-                || joined.size() < 2
-                || others.stream().filter(LoneStart::runs).count() >= Quorum.majorityOf(joined.size())) {
+        if (alone.isEmpty() || joined.size() < 2) {
             return Optional.empty();
+        }
+        if (others.stream().filter(LoneStart::runs).count() >= Quorum.majorityOf(joined.size())) {
+            return stray(alone, others);
         }
         List<MemberEvidence> withData =
                 others.stream().filter(member -> member.data().isPresent()).toList();
         Optional<MemberEvidence> best =
                 DataDirectory.byKeptData(withData, member -> member.data().orElseThrow()).stream()
                         .findFirst();
+        return found(best.isPresent() ? ClusterCondition.QUORUM_LOST : ClusterCondition.DATA_LOST, alone, advice(best));
+    }
+
+    /** Empty if it answers, which is a split, or if other members need a repair too. */
+    private Optional<Assessment> stray(List<MemberEvidence> alone, List<MemberEvidence> others) {
+        boolean down = alone.stream().allMatch(member -> evidence.conditionOf(member) == MemberCondition.STOPPED);
+        return down && others.stream().allMatch(member -> evidence.conditionOf(member) == MemberCondition.SERVES)
+                ? found(
+                        ClusterCondition.DEGRADED,
+                        alone,
+                        Advice.inOrder(alone.stream()
+                                .map(member -> new MemberAdvice(evidence).rebuild(member.name()))
+                                .toList()))
+                : Optional.empty();
+    }
+
+    private Optional<Assessment> found(ClusterCondition condition, List<MemberEvidence> alone, List<Advice> advice) {
         Stream<String> causes = alone.stream()
                 .map(member -> member.name() + ": it has lost its data, and has begun again as a cluster of its own");
         return Optional.of(new Assessment(
                 evidence,
-                best.isPresent() ? ClusterCondition.QUORUM_LOST : ClusterCondition.DATA_LOST,
+                condition,
                 Stream.concat(causes, Assessor.reasons(evidence).stream()).toList(),
-                advice(best)));
+                advice));
     }
 
     private static boolean runs(MemberEvidence member) {

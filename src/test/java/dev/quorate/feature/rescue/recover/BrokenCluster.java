@@ -264,6 +264,27 @@ final class BrokenCluster {
         return this;
     }
 
+    /** The last member, which is down, is in this custody. */
+    BrokenCluster in(Custody custody) {
+        MemberEvidence last = members.removeLast();
+        MemberFindings found = last.findings().orElseThrow();
+        members.add(new MemberEvidence(
+                last.name(),
+                last.state(),
+                true,
+                last.host(),
+                "",
+                Optional.of(new MemberFindings(
+                        found.data(),
+                        found.reason(),
+                        found.differences(),
+                        found.certificates(),
+                        found.installation(),
+                        found.lastBackup(),
+                        custody))));
+        return this;
+    }
+
     /** This machine has no record that its members have ever joined. */
     BrokenCluster withoutRecord() {
         created = false;
