@@ -40,14 +40,18 @@ use_packaged_cache() {
     if [ -O "$own/quorate.jar" ]; then jar=$own/quorate.jar; fi
 }
 
-# Without a packaged cache, the first start has one made in the background. Its folder keeps later starts from making another.
+# Uses a class cache of this user, and fails if there is none yet: use_own_cache [frequent]. The first start has it made in the
+# background. Its folder keeps later starts from making another.
 use_own_cache() {
-    own=$user_cache/classes/$build-$jar_time-java-$java_version
+    own=$user_cache/classes/$build-$jar_time-java-$java_version${1:+-$1}
     if [ -O "$own/quorate.aot" ]; then
         classes=$own/quorate.aot
-    elif [ ! -e "$own" ] && mkdir -p "${own%/*}" 2>/dev/null && mkdir "$own" 2>/dev/null; then
-        (nohup nice "$program/make-cache" "$own" </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- &)
+        return
     fi
+    if [ ! -e "$own" ] && mkdir -p "${own%/*}" 2>/dev/null && mkdir "$own" 2>/dev/null; then
+        (nohup nice "$program/make-cache" "$own" "$@" </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- &)
+    fi
+    return 1
 }
 
 case $program in
@@ -59,5 +63,9 @@ find_java
 if [ -z "${QUORATE_CLASSES:-}" ]; then
     read -r build packaged_time <"$program/build"
     jar_time=$(date -r "$jar" +%s)
-    if [ -e "$classes" ]; then use_packaged_cache; else use_own_cache; fi
+    if [ ! -e "$classes" ]; then
+        use_own_cache
+    elif [ -z "$frequent" ] || [ ! -e "$program/frequent.classes" ] || ! use_own_cache frequent; then
+        use_packaged_cache
+    fi
 fi

@@ -31,12 +31,11 @@ final class AotTraining {
     private AotTraining() {}
 
     public static void main(String[] lines) throws GeneralSecurityException {
-        hash();
         if (lines.length == 0) {
             playFrequentLines();
             return;
         }
-        encrypt();
+        useCryptography();
         for (String line : lines) {
             QuorateApplication.runProcess(line.split(" "));
         }
@@ -69,22 +68,15 @@ final class AotTraining {
         var _ = Thread.interrupted();
     }
 
-    /** Hashes as much as a snapshot, so that later starts use the processor's instructions for it at once. */
-    private static void hash() {
+    /** Encrypts and hashes as much as a snapshot, so that later starts use the processor's instructions for it at once. */
+    private static void useCryptography() throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(Cipher.ENCRYPT_MODE, KeyGenerator.getInstance("AES").generateKey());
         MessageDigest digest = Sha256.digest();
         byte[] data = new byte[256];
         for (int round = 0; round < CRYPTOGRAPHY_ROUNDS; round++) {
-            digest.update(data);
-        }
-    }
-
-    /** The same for the cipher of SSH. */
-    private static void encrypt() throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(Cipher.ENCRYPT_MODE, KeyGenerator.getInstance("AES").generateKey());
-        byte[] data = new byte[256];
-        for (int round = 0; round < CRYPTOGRAPHY_ROUNDS; round++) {
             cipher.update(data, 0, data.length, data);
+            digest.update(data);
         }
     }
 

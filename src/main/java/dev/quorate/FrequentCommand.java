@@ -7,9 +7,11 @@ import dev.quorate.feature.data.kv.KvFeature;
 import dev.quorate.feature.data.lease.LeaseFeature;
 import dev.quorate.feature.data.watch.WatchFeature;
 import dev.quorate.feature.rescue.snapshot.SnapshotFeature;
+import dev.quorate.kernel.command.CommandSpec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The commands that shell scripts call most. They start without the commands of other features, and from a class cache of
@@ -50,6 +52,10 @@ enum FrequentCommand {
             }
         }
         return first;
+    }
+
+    static boolean includes(CommandSpec command) {
+        return Stream.of(values()).anyMatch(each -> each.words.equals(command.words()));
     }
 
     /** The index of its first word in {@code line}, or -1. */

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Prints what the launcher must know about commands before a JVM runs. The first line lists the first word of every command.
- * The second line lists the long-running commands by their first two words, joined by a slash, and the third those that
- * a kept process runs. Only {@code scripts/build} runs it.
+ * The second line lists the long-running commands by their first two words, joined by a slash, the third those that a kept
+ * process runs, and the fourth the {@link FrequentCommand}s. Only {@code scripts/build} runs it.
  */
 final class LauncherWords {
 
@@ -34,6 +35,7 @@ final class LauncherWords {
         Set<String> first = new TreeSet<>();
         Set<String> running = new TreeSet<>();
         Set<String> kept = new TreeSet<>();
+        Set<String> frequent = new TreeSet<>();
         for (CommandSpec command : commands) {
             Stream.concat(Stream.of(command.words()), command.aliases().stream())
                     .map(line -> line.split(" "))
@@ -46,8 +48,13 @@ final class LauncherWords {
                         if (KeptLines.includes(command)) {
                             kept.add(start);
                         }
+                        if (FrequentCommand.includes(command)) {
+                            frequent.add(start);
+                        }
                     });
         }
-        return String.join(" ", first) + "\n" + String.join(" ", running) + "\n" + String.join(" ", kept) + "\n";
+        return Stream.of(first, running, kept, frequent)
+                .map(words -> String.join(" ", words) + "\n")
+                .collect(Collectors.joining());
     }
 }

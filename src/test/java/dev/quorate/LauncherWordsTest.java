@@ -17,16 +17,19 @@ class LauncherWordsTest {
 
     private static final List<CommandSpec> COMMANDS = List.of(
             CommandSpec.named("compaction", "Compacts").alias("compact").runs(line -> {}),
+            CommandSpec.named("lease grant", "Grants").runs(line -> {}),
             CommandSpec.named("make-mirror", "Copies").longRunning().runs(line -> {}),
+            CommandSpec.named("run", "Runs").longRunning().runs(line -> {}),
             CommandSpec.named("pki list", "Lists").runs(line -> {}),
             CommandSpec.named("pki init", "Makes").longRunning().runs(line -> {}));
 
     @Test
     void tellsTheLauncherWhichCommandsRunLong() {
         assertThat(LauncherWords.of(COMMANDS)).isEqualTo("""
-            compact compaction make-mirror pki
-            make-mirror pki/init
-            compact compaction
+            compact compaction lease make-mirror pki run
+            make-mirror pki/init run
+            compact compaction lease/grant
+            lease/grant
             """);
     }
 
@@ -44,11 +47,43 @@ class LauncherWordsTest {
     })
     void theLauncherKnowsByTheFirstTwoWordsWhetherALineRunsLong(String line, String expected, @TempDir Path folder)
             throws Exception {
+        String options = javaOptions(line, folder);
+
+        assertThat(options.contains("TieredStopAtLevel=1")).as(options).isEqualTo(expected.equals("quick"));
+        assertThat(options.contains("ShrinkHeapInSteps")).as(options).isEqualTo(expected.equals("console"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lease grant 60, frequent.aot",
+        "--endpoints a:1 lease grant 60, frequent.aot",
+        "lease grant --help, quorate.aot",
+        "lease, quorate.aot",
+        "compact lease grant, quorate.aot",
+        "'', quorate.aot",
+    })
+    void frequentCommandsStartFromTheirOwnClassCache(String line, String cache, @TempDir Path folder) throws Exception {
+        assertThat(javaOptions(line, folder)).containsPattern("-XX:AOTCache=\\S*/" + cache + " ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"put a 1, true", "pki init, false", "include other, false"})
+    void aScriptIsQuickUnlessItNamesALongCommand(String line, boolean quick, @TempDir Path folder) throws Exception {
+        Path script = Files.writeString(folder.resolve("script"), "compact 5\n" + line + "\n");
+
+        assertThat(javaOptions("run " + script, folder).contains("TieredStopAtLevel=1"))
+                .isEqualTo(quick);
+    }
+
+    /** What the launcher gives to the JVM for {@code line}. */
+    private static String javaOptions(String line, Path folder) throws Exception {
         Path program = Files.createDirectories(folder.resolve("target/quorate"));
         Path java = Files.createDirectories(folder.resolve("java/bin")).resolve("java");
         Files.writeString(program.resolve("commands"), LauncherWords.of(COMMANDS));
         Files.writeString(program.resolve("java-home"), folder.resolve("java") + "\n");
         Files.writeString(program.resolve("quorate.jar"), "");
+        Files.writeString(program.resolve("quorate.aot"), "");
+        Files.writeString(program.resolve("frequent.aot"), "");
         Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
         Path launcher = Files.createDirectories(folder.resolve("scripts")).resolve("quorate");
@@ -63,7 +98,6 @@ class LauncherWordsTest {
         String options = new String(started.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(started.waitFor()).as(options).isZero();
-        assertThat(options.contains("TieredStopAtLevel=1")).as(options).isEqualTo(expected.equals("quick"));
-        assertThat(options.contains("ShrinkHeapInSteps")).as(options).isEqualTo(expected.equals("console"));
+        return options;
     }
 }

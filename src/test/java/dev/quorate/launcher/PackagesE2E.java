@@ -63,6 +63,12 @@ class PackagesE2E {
 
         assertThat(List.of(Files.size(archive), Files.size(packed("quorate_")))).allMatch(size -> size <= MOST_BYTES);
         assertThat(host.run(CACHED + "quorate --version; test ! -e .cache")).isEqualTo("quorate 1.0.0\n");
+        host.run("quorate version");
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> host.run("ls .cache/quorate/classes/*-frequent").equals("quorate.aot\n"));
+        assertThat(host.run("QUORATE_JAVA_OPTIONS='-XX:AOTMode=on -Xlog:aot' quorate version"))
+                .contains("-frequent/quorate.aot", "etcdctl version");
         assertThat(host.run("cp -r /opt/*/quorate-1.0.0 copy; " + CACHED + "copy/bin/quorate --version"))
                 .isEqualTo("quorate 1.0.0\n");
         assertThat(host.run("QUORATE_ETCD_RELEASES=file:///srv/none quorate sandbox up 2>&1 || echo status $?"))

@@ -39,6 +39,10 @@ public record RangeRequest(
     public record ModificationBounds(
             long minModRevision, long maxModRevision, long minCreateRevision, long maxCreateRevision) {
         public static final ModificationBounds NONE = new ModificationBounds(0, 0, 0, 0);
+
+        public boolean isNone() {
+            return minModRevision == 0 && maxModRevision == 0 && minCreateRevision == 0 && maxCreateRevision == 0;
+        }
     }
 
     /** Reads everything in {@code range} at the newest revision, in key order. */

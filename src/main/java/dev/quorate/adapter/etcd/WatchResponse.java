@@ -1,8 +1,10 @@
 package dev.quorate.adapter.etcd;
 
+import java.util.Collections;
 import java.util.List;
 
 /**
+ * @param events not copied, as one response may have hundreds of thousands
  * @param created whether this answer confirms the start of the watch
  * @param canceled whether etcd ended the watch
  * @param compactRevision the oldest revision etcd still has if the watch requested an older one, else 0
@@ -30,6 +32,6 @@ public record WatchResponse(
     }
 
     public WatchResponse {
-        events = List.copyOf(events);
+        events = Collections.unmodifiableList(events);
     }
 }

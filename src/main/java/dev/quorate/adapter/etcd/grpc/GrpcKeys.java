@@ -11,7 +11,6 @@ import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.adapter.etcd.PutResponse;
 import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.adapter.etcd.RangeRequest;
-import dev.quorate.adapter.etcd.RangeRequest.ModificationBounds;
 import dev.quorate.adapter.etcd.RangeResponse;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.etcd.TxnRequest;
@@ -24,7 +23,6 @@ import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.KVGrpc;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /** The KV service. */
@@ -119,7 +117,7 @@ final class GrpcKeys implements Keys {
     private io.etcd.jetcd.api.RangeResponse send(RangeRequest request) {
         io.etcd.jetcd.api.RangeResponse answer =
                 calls.call(request.serializable() ? LOCAL_RANGE : RANGE, Requests.range(request));
-        boolean all = !request.countOnly() && Objects.equals(request.bounds(), ModificationBounds.NONE);
+        boolean all = !request.countOnly() && request.bounds().isNone();
         if (all && answer.getCount() > 0 && answer.getKvsCount() == 0) {
             throw UnexpectedAnswer.of("a range of " + answer.getCount() + " keys without any");
         }

@@ -28,7 +28,9 @@ final class NettyStart {
 
     private NettyStart() {}
 
+    /** For a program that runs one line. It does without gRPC's own pool of buffers, which begins at 4 MB. */
     static void begin() {
+        System.setProperty("io.grpc.netty.useCustomAllocator", "false");
         Daemons.start("load netty", NettyStart::load);
     }
 

@@ -7,7 +7,6 @@ import io.etcd.jetcd.api.RangeResponse;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.Objects;
 import java.util.function.Function;
 
 /** Reads a range in pages, all at the revision of the first. */
@@ -51,7 +50,7 @@ final class Paging {
                 && !request.countOnly()
                 && request.sortTarget() == RangeRequest.SortTarget.KEY
                 && request.sortOrder() != RangeRequest.SortOrder.DESCEND
-                && Objects.equals(request.bounds(), RangeRequest.ModificationBounds.NONE);
+                && request.bounds().isNone();
     }
 
     private PageSource restAfter(RangeResponse first) {

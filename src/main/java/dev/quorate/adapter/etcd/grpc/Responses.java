@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.DeleteResponse;
@@ -76,11 +77,11 @@ final class Responses {
         return new TxnResponse(header(response.getHeader()), response.getSucceeded(), operations);
     }
 
-    /** @param events those of the response that are to be reported */
+    /** @param events those of the response that are to be reported. Each is converted when it is read, so that memory holds it only once. */
     static WatchResponse watch(WatchAnswer response, List<Event> events) {
         return new WatchResponse(
                 header(response.getHeader()),
-                events.stream().map(Responses::event).toList(),
+                Lists.transform(events, Responses::event),
                 response.getCreated(),
                 response.getCanceled(),
                 response.getCompactRevision(),
