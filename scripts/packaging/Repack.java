@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Collections;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -18,6 +19,10 @@ final class Repack {
 
     private static final LocalDateTime TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
 
+    /** Libraries for Windows, and parts of Spring that only its container uses: the program has none. */
+    private static final Pattern UNUSED = Pattern.compile(
+            ".*\\.dll|org/springframework/(aop|aot|asm|cache|cglib|expression|javapoet|jmx|scheduling|scripting|validation)/.*");
+
     public static void main(String[] arguments) throws IOException {
         try (ZipFile from = new ZipFile(arguments[0]);
                 var to = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(Path.of(arguments[1]))))) {
@@ -28,7 +33,7 @@ final class Repack {
                     Path file = Path.of(arguments[2], name);
                     Files.createDirectories(file.getParent());
                     Files.write(file, content);
-                } else if (!entry.getName().endsWith(".dll")) {
+                } else if (!UNUSED.matcher(entry.getName()).matches()) {
                     to.putNextEntry(stored(entry));
                     to.write(content);
                 }
