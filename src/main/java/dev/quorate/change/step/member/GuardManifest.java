@@ -18,13 +18,13 @@ import java.util.stream.Stream;
  * the member itself in {@code initial-cluster}. Without its data, such a member serves an empty cluster with the old ID.
  */
 public record GuardManifest(Node node) implements Step {
-    public static final String TITLE = "prevent start without data";
 
     private static final String EXISTING = "existing";
+    private static final String WHY = "its manifest lets it start without its data";
 
     @Override
     public String title() {
-        return TITLE;
+        return "guard manifest";
     }
 
     @Override
@@ -38,8 +38,7 @@ public record GuardManifest(Node node) implements Step {
         String next = found.next(node.host());
         return isGuarded(next)
                 ? StepState.done()
-                : StepState.needed(
-                        "its manifest lets it start without its data", TextDifference.of(next, guarded(found, next)));
+                : StepState.needed(WHY, TextDifference.of(next, guarded(found, next)));
     }
 
     @Override
@@ -50,9 +49,7 @@ public record GuardManifest(Node node) implements Step {
 
     /** The kubelet gets the flag only with a restart. */
     public RestartCause awaited() {
-        return () -> isGuarded(MemberManifest.of(node).content().text())
-                ? StepState.done()
-                : StepState.needed("its manifest lets it start without its data");
+        return () -> isGuarded(MemberManifest.of(node).content().text()) ? StepState.done() : StepState.needed(WHY);
     }
 
     private String guarded(MemberManifest found, String text) {

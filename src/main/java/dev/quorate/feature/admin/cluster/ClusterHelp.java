@@ -79,7 +79,8 @@ final class ClusterHelp {
         records the ID and the members of the cluster on its hosts. No member is restarted.
 
         'cluster up' does the same, except for an adopted cluster. The files of an adopted cluster are not changed: it gets \
-        only the drop-in and the record.\
+        only the drop-in and the record. Static pods get the state existing in their manifests, and those that lacked it \
+        are restarted one at a time.\
         """;
 
     static final String DOWN = """

@@ -7,9 +7,12 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterStages;
+import dev.quorate.change.stages.ManifestGuards;
+import dev.quorate.change.stages.SwitchMember;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 
@@ -29,7 +32,11 @@ record GuardCluster() implements ClusterOperation {
                     "build it with 'cluster up', or adopt it with 'cluster adopt'");
         }
         ClusterStages stages = new ClusterStages(cluster, PlanOptions.NONE);
-        return List.of(stages.checkRecord(), stages.preventEmptyStart(), stages.recordCluster());
+        return List.of(
+                stages.checkRecord(),
+                stages.preventEmptyStart(),
+                new ManifestGuards(cluster).apply(),
+                stages.recordCluster());
     }
 
     @Override
@@ -39,6 +46,10 @@ record GuardCluster() implements ClusterOperation {
 
     @Override
     public Risk risk(PlanReport preview) {
-        return new Risk.Disruption("members will refuse to start without their data; none is restarted");
+        boolean restarts = preview.outcomes().stream()
+                .anyMatch(outcome ->
+                        outcome.step() instanceof SwitchMember && outcome.before() instanceof StepState.Needed);
+        return new Risk.Disruption("members will refuse to start without their data; "
+                + (restarts ? "pods with a new flag are restarted one at a time" : "none is restarted"));
     }
 }

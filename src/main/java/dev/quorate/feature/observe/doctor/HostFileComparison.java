@@ -5,6 +5,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.stages.ManifestGuards;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -32,7 +33,8 @@ record HostFileComparison(Set<String> members) implements ClusterOperation {
                 stages.writeUnits(),
                 stages.configureFirewalls(),
                 stages.writeProfiles(),
-                stages.preventEmptyStart());
+                stages.preventEmptyStart(),
+                new ManifestGuards(cluster).compare());
     }
 
     @Override

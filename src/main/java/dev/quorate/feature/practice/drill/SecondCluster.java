@@ -45,7 +45,7 @@ record SecondCluster() implements Disaster {
             new StartGuard(node).remove();
         }
         String alone = new MemberUrls(member.spec().withMembers(List.of(member.member()))).initialCluster();
-        ReplacedFile.configure(member, Map.of(Setting.INITIAL_CLUSTER, alone));
+        ReplacedFile.configure(member, Map.of(Setting.INITIAL_CLUSTER, alone, Setting.INITIAL_CLUSTER_STATE, "new"));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.doctor.check;
 
+import dev.quorate.change.step.member.GuardManifest;
 import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Finding;
@@ -19,7 +20,7 @@ final class DriftCheck implements DoctorCheck {
             if (outcome.failure().isPresent()) {
                 findings.warning(member, outcome.failure().get().failure().what(), "cluster drift");
             } else if (outcome.before() instanceof StepState.Needed needed
-                    && outcome.step() instanceof PreventEmptyStart) {
+                    && (outcome.step() instanceof PreventEmptyStart || outcome.step() instanceof GuardManifest)) {
                 findings.warning(member, needed.why() + ", and create an empty cluster", "cluster guard");
             } else if (outcome.before() instanceof StepState.Needed needed) {
                 Severity severity = outcome.step().exposesSecrets() ? Severity.BLOCKER : Severity.WARNING;
