@@ -1,0 +1,108 @@
+package dev.quorate;
+
+import static dev.quorate.testing.ProgramTexts.FILLED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.console.line.BindException;
+import dev.quorate.console.line.Binder;
+import dev.quorate.console.line.SourceText;
+import dev.quorate.testing.ProgramTexts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Binds the command lines within all texts of the program: hints, findings, advice, runbooks and help. A line in quotes is taken
+ * whole, any other up to its first word of prose. What the program fills in counts as one word, of which the value is not known.
+ */
+class AdvisedLinesTest {
+
+    private static final String VALUE = "[^ ,;')]*[^ ,;').:]";
+    private static final String NOT_PROSE = "(?=[^ ,;')]*(?:[" + FILLED + "0-9=/]|[A-Z](?![a-z])))" + VALUE;
+    private static final String FLAG = "--?[a-z][a-z-]*";
+
+    /** Names of commands that are also words of English or of the shell: "use --all", "ended with status 1". */
+    private static final Pattern PROSE = Pattern.compile("use (--|https:).*|(status|top) [1" + FILLED + "]|set -\\w+");
+
+    /** A text may name a command or a flag without what it needs, and the values that are filled in are not known. */
+    private static final Pattern INCOMPLETE = Pattern.compile("invalid value .*|.* needs (a value|[<\\[].*)");
+
+    private static Binder binder;
+    private static Pattern bare;
+    private static Pattern quoted;
+
+    @BeforeAll
+    static void readTheCommands(@TempDir Path home) {
+        binder = new Binder(Catalogs.real(home));
+        List<String> names = binder.catalog().commands().stream()
+                .flatMap(command -> Stream.concat(Stream.of(command.words()), command.aliases().stream()))
+                .filter(name -> name.matches("[a-z -]+"))
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList();
+        String groups =
+                names.stream().map(name -> name.split(" ")[0]).distinct().collect(Collectors.joining("|"));
+        bare = Pattern.compile(
+                "(?=(?:^ *|[:;,|] |\\(|\\b(?:run|then|with|or|by|see|quorate) )((?:%s)(?![\\w-])(?: (?:%s(?:=%s)?|%s|(?!(?:and|or|with) )[a-z][\\w.-]*(?= --)))*))"
+                        .formatted(String.join("|", names), FLAG, VALUE, NOT_PROSE));
+        quoted = Pattern.compile("(?<!\\w)'(?:quorate )?((?:%s)(?: [^']*)?)'".formatted(groups));
+    }
+
+    @Test
+    void haveOnlyCommandsFlagsAndArgumentsThatExist() throws IOException {
+        List<ProgramTexts.Text> texts = ProgramTexts.all();
+
+        assertThat(texts.stream().flatMap(text -> lines(text.line())).distinct())
+                .hasSizeGreaterThan(500);
+        assertThat(texts.stream()
+                        .flatMap(text -> faults(text.line()).map(fault -> text.file() + ": " + fault))
+                        .distinct())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "host logs § says why",
+                "its disk is full: run host logs cp2",
+                "run 'cluster repair §' again",
+                "fix it, then cluster up --without §",
+                "snapshot list; member replace § --hots ADDRESS",
+            })
+    void thatCannotRunAreFound(String hint) {
+        assertThat(faults(hint)).isNotEmpty();
+    }
+
+    private static Stream<String> lines(String text) {
+        return Stream.of(bare, quoted)
+                .flatMap(pattern -> pattern.matcher(text).results())
+                .map(found -> found.group(1))
+                .filter(line -> !PROSE.matcher(line).matches());
+    }
+
+    private static Stream<String> faults(String text) {
+        return lines(text).flatMap(line -> fault(line).stream());
+    }
+
+    private static Optional<String> fault(String line) {
+        try {
+            binder.bind(SourceText.ofArguments(List.of(line.replaceAll("(?<=[a-z])" + FILLED, "")
+                    .replace(FILLED, "1")
+                    .split(" +"))));
+            return Optional.empty();
+        } catch (BindException e) {
+            return Optional.of(e.getMessage())
+                    .filter(fault -> !INCOMPLETE.matcher(fault).matches())
+                    .map(fault -> line + ": " + fault);
+        }
+    }
+}
