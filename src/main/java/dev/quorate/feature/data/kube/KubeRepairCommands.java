@@ -101,11 +101,11 @@ final class KubeRepairCommands implements CommandGroup {
         EtcdClient client = shared.connections().client();
         var now = new KubeRegistry(client.keys(), line.get(KubeCommands.PREFIX), 0);
         var journal = new UndoJournal(shared.home(), shared.sessions(), shared.clock());
-        read(line, new RestoreSources(client, now, shared.past(), wanted, line::note))
+        read(line, new ObjectSources(client, now, shared.past(), wanted, line::note))
                 .run(line, new KeyRestore(shared.connections(), journal));
     }
 
-    private static ObjectRestore read(Invocation line, RestoreSources sources) throws InterruptedException {
+    private static ObjectRestore read(Invocation line, ObjectSources sources) throws InterruptedException {
         boolean overwrite = line.get(OVERWRITE) || !sources.wanted().isNamespace();
         if (line.get(SNAPSHOT).isPresent()) {
             return sources.inSnapshot(

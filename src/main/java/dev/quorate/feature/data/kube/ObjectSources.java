@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Reads what {@code kube restore} writes: from a revision, a time, a snapshot, or from before the deletion. */
-record RestoreSources(
+record ObjectSources(
         EtcdClient client, KubeRegistry now, ClusterPast past, WantedObject wanted, Consumer<String> notes) {
     /** Each is read whole. */
     private static final int SNAPSHOTS_READ = 10;
