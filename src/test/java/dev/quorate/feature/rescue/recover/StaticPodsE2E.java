@@ -20,6 +20,8 @@ class StaticPodsE2E {
             cluster.nodes().kubectl("create namespace shop");
             String second = cluster.manifest("etcd2");
 
+            // With a log this short, a leader that starts empty may catch up by itself.
+            cluster.console().run("move-leader etcd2");
             cluster.loseData("etcd1");
 
             assertThat(cluster.followRecover()).contains("etcd1");
