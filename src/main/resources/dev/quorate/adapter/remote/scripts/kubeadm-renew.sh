@@ -16,9 +16,12 @@ fi
 # kubeadm asks the API server for its settings, such as the validity. Without etcd that call can hang; then its defaults count.
 config=/etc/kubernetes/admin.conf
 for name; do
+    began=$(date +%s)
     if ! timeout 15 kubeadm certs renew "$name" --cert-dir "$folder" --kubeconfig "$config" >/dev/null 2>&1; then
         config=/dev/null
         kubeadm certs renew "$name" --cert-dir "$folder" --kubeconfig "$config" >/dev/null
     fi
+    # kubeadm gives up on such an API server after 10 s, and would wait as long for each certificate.
+    [ $(($(date +%s) - began)) -lt 10 ] || config=/dev/null
 done
 sync -f "$folder"
