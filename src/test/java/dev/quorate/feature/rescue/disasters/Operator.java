@@ -31,6 +31,10 @@ final class Operator {
     private final Rules rules;
     private final List<String> typed = new ArrayList<>();
     private Optional<Fault> consoleKill;
+
+    /** Whether something has happened since the advice was given. */
+    private boolean outdated;
+
     private Optional<Instant> firstLine = Optional.empty();
 
     Operator(Lab lab, Incident incident, Rules rules) {
@@ -87,9 +91,10 @@ final class Operator {
     /** Follows the first alternative that can be done, with its further steps. */
     private boolean followAny(JsonNode advice) throws IOException, InterruptedException {
         boolean begun = false;
+        outdated = false;
         for (JsonNode each : advice) {
             boolean further = each.path("further").asBoolean();
-            if (begun && !further) {
+            if (begun && (!further || outdated)) {
                 break;
             }
             if (begun == further) {
@@ -133,6 +138,7 @@ final class Operator {
     private boolean ended(Kind kind) throws IOException, InterruptedException {
         boolean ended = incident.end(kind);
         if (ended) {
+            outdated = kind == Kind.HOST_BACK_LATER;
             rules.countAgain();
         }
         return ended;
@@ -162,6 +168,7 @@ final class Operator {
                             + consoleKill.get().detail()
                                     % (4 * lab.scenario().members().size()));
             consoleKill = Optional.empty();
+            outdated = true;
             rules.countAgain();
         } else {
             result = lab.type(agreed);
