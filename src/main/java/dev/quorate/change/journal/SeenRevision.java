@@ -25,6 +25,11 @@ public record SeenRevision(ClusterHome cluster) {
                 .map(seen -> new RevisionRecord(seen.file(), seen.time(), seen.revision(), true));
     }
 
+    /** The revision on record for the cluster with this ID. */
+    public Optional<RevisionRecord> of(long clusterId) {
+        return read(clusterId).map(seen -> new RevisionRecord(seen.file(), seen.time(), seen.revision(), true));
+    }
+
     /** Records the revision of {@code header}, unless that or a higher one is on record. */
     void raiseTo(ResponseHeader header) {
         if (highest(header).filter(seen -> seen.revision() >= header.revision()).isEmpty()) {

@@ -27,6 +27,7 @@ public enum ClusterCondition {
     MOVED(BLOCKER, "no quorum: too many members have new addresses", "addresses-changed"),
     LEADERLESS(BLOCKER, "no quorum: the members run, but elect no leader", "network-split"),
     STOPPED(BLOCKER, "no quorum, but starting the members is enough", "quorum-lost"),
+    ROLLED_BACK(BLOCKER, "no quorum, and the members lack writes that the cluster had", "quorum-lost"),
     NO_QUORUM(BLOCKER, "no quorum: too few members answer", "quorum-lost"),
     QUORUM_LOST(BLOCKER, "quorum lost: too few members are left", "quorum-lost"),
     ALL_DAMAGED(BLOCKER, "no member can start, but data can be saved from their files", "all-damaged"),

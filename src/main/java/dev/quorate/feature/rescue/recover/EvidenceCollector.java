@@ -273,8 +273,10 @@ final class EvidenceCollector {
                         .map(data -> data.clusterId())
                         .filter(id -> id != 0)
                         .findFirst());
-        Optional<RevisionRecord> highest =
-                endpoints.state().flatMap(state -> highest(assessed, state, endpoints.asked(), history));
+        Optional<RevisionRecord> highest = assessed.known()
+                .filter(_ -> !endpoints.quorum())
+                .flatMap(known -> clusterId.flatMap(new SeenRevision(known.home())::of))
+                .or(() -> endpoints.state().flatMap(state -> highest(assessed, state, endpoints.asked(), history)));
         return new ClusterEvidence(
                 assessed.name(),
                 assessed.scope(),

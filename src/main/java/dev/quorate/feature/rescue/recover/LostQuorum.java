@@ -35,7 +35,10 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
             return unanswered();
         }
         if (atBest.present()) {
-            return moved(atBest).orElseGet(this::startable);
+            return new RolledBack(evidence, members)
+                    .assess()
+                    .or(() -> moved(atBest))
+                    .orElseGet(this::startable);
         }
         if (!are(MemberCondition.UNREADABLE).isEmpty()) {
             return unreadable(are(MemberCondition.UNREADABLE));

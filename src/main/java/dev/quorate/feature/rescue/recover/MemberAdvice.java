@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.health.Advice;
 import dev.quorate.session.health.Role;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -64,10 +65,43 @@ record MemberAdvice(ClusterEvidence evidence) {
 
     /** The repairs of all {@code broken} members: first those that only need a start, as the others may need their votes. */
     List<Advice> steps(List<MemberEvidence> broken) {
-        return Advice.inOrder(broken.stream()
+        List<Advice> steps = new ArrayList<>();
+        List<MemberEvidence> ordered = broken.stream()
                 .sorted(Comparator.comparing(evidence::conditionOf))
-                .map(member -> of(member, evidence.conditionOf(member)))
-                .toList());
+                .toList();
+        List<MemberEvidence> joining = ordered.stream().filter(this::joinsAgain).toList();
+        for (MemberEvidence member : ordered) {
+            if (joining.indexOf(member) == 0) {
+                joining.stream()
+                        .skip(1)
+                        .filter(this::isListedVoter)
+                        .map(this::removeFirst)
+                        .forEach(steps::add);
+            }
+            steps.add(of(member, evidence.conditionOf(member)));
+        }
+        return Advice.inOrder(steps);
+    }
+
+    private boolean joinsAgain(MemberEvidence member) {
+        MemberCondition condition = evidence.conditionOf(member);
+        return condition.needsData() || condition == MemberCondition.HOST_SILENT;
+    }
+
+    private boolean isListedVoter(MemberEvidence member) {
+        return member.listed() && member.votes();
+    }
+
+    /** Older releases refuse to add a member while a voter is down, so none could be replaced. */
+    private Advice removeFirst(MemberEvidence member) {
+        boolean mayStart = member.lacksLog() || evidence.conditionOf(member) == MemberCondition.HOST_SILENT;
+        return new Advice(
+                "member remove " + Quoting.of(member.name()) + evidence.context(),
+                "%setcd adds no member while %s is down; its files stay, and it joins again later; %s"
+                        .formatted(
+                                mayStart ? "only if it cannot be started again: " : "",
+                                member.name(),
+                                Advice.NOTHING_LOST));
     }
 
     /** Advice to start the stopped members. It says so if {@code cluster up} will fail for others. */

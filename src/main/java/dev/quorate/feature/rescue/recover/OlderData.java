@@ -100,6 +100,11 @@ record OlderData(ClusterEvidence evidence, ClusterState state, MemberAdvice memb
                 .orElse(new Advice(
                         "snapshot list" + evidence.context(),
                         "find a snapshot from before the loss, here or on the hosts, then run recover restore FILE")));
+        // New writes may have raised its revision above that of a snapshot whose data it lacks.
+        new RebuildAdvice(evidence)
+                .restore()
+                .filter(_ -> restoreAbove(revision).isEmpty())
+                .ifPresent(advice::add);
         advice.add(new Advice("", "if the cluster was rebuilt on purpose, delete " + earlier.file()));
         return assessment(
                 "its revision is %d, but was %d at %s"

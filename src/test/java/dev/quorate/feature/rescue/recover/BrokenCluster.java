@@ -238,6 +238,12 @@ final class BrokenCluster {
         return this;
     }
 
+    /** Its leader has reported this revision. */
+    BrokenCluster reported(long revision) {
+        highest = Optional.of(new RevisionRecord(Path.of("seen"), Instant.EPOCH, revision, true));
+        return this;
+    }
+
     /** A member that ended with a database of this revision. */
     BrokenCluster stoppedAt(long revision) {
         var database = new MemberDatabase(

@@ -68,6 +68,45 @@ class DamagedDataAdviceTest {
                 .contains("log of etcd3 is mounted", "recover member etcd3 prod");
     }
 
+    @Test
+    void doesNotJustStartMembersWhoseDisksWereRolledBack() {
+        Assessment assessment = new BrokenCluster()
+                .stoppedAt(40)
+                .stoppedAt(40)
+                .stoppedAt(40)
+                .reported(80)
+                .assessment();
+
+        assertThat(assessment.condition()).isEqualTo(ClusterCondition.ROLLED_BACK);
+        assertThat(assessment.advice())
+                .extracting(Advice::command)
+                .containsExactly("recover force-new-cluster prod --from etcd1", "cluster up prod");
+        assertThat(new BrokenCluster()
+                        .stoppedAt(80)
+                        .stoppedAt(80)
+                        .stoppedAt(80)
+                        .reported(80)
+                        .assessment()
+                        .condition())
+                .isEqualTo(ClusterCondition.STOPPED);
+    }
+
+    @Test
+    void removesTheSecondDamagedMemberBeforeTheFirstJoinsAgain() {
+        Assessment assessment = new BrokenCluster()
+                .serving()
+                .serving()
+                .serving()
+                .damaged()
+                .damaged()
+                .assessment();
+
+        assertThat(assessment.advice())
+                .extracting(Advice::command)
+                .containsExactly(
+                        "member remove etcd5 --context prod", "recover member etcd4 prod", "recover member etcd5 prod");
+    }
+
     private static BrokenCluster withSnapshot(long revision) {
         return new BrokenCluster()
                 .damaged()
