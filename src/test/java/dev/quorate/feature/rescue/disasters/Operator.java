@@ -130,7 +130,7 @@ final class Operator {
         boolean asksForHost = line.contains("ADDRESS")
                 || effect.contains("no host answers")
                 || (line.isEmpty() && effect.matches(".*(start|make) .*hosts? of.*") && !effect.contains("room"));
-        return (effect.contains("make room") && ended(Kind.FULL_DISK))
+        return (effect.matches(".*(make room|free disk space).*") && ended(Kind.FULL_DISK))
                 || (effect.matches(".*(network|firewall|peer port).*") && ended(Kind.PARTITION))
                 || (asksForHost && ended(Kind.HOST_BACK_LATER));
     }
