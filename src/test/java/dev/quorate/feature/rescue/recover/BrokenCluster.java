@@ -233,14 +233,8 @@ final class BrokenCluster {
     }
 
     /** It is on record with this revision. Members that serve have 100. */
-    BrokenCluster had(long revision) {
-        highest = Optional.of(new RevisionRecord(Path.of("revision"), Instant.EPOCH, revision));
-        return this;
-    }
-
-    /** Its leader has reported this revision. */
-    BrokenCluster reported(long revision) {
-        highest = Optional.of(new RevisionRecord(Path.of("seen"), Instant.EPOCH, revision, true));
+    BrokenCluster had(long revision, boolean exact) {
+        highest = Optional.of(new RevisionRecord(Path.of("revision"), Instant.EPOCH, revision, exact));
         return this;
     }
 

@@ -74,7 +74,7 @@ class DamagedDataAdviceTest {
                 .stoppedAt(40)
                 .stoppedAt(40)
                 .stoppedAt(40)
-                .reported(80)
+                .had(80, true)
                 .assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.ROLLED_BACK);
@@ -85,7 +85,7 @@ class DamagedDataAdviceTest {
                         .stoppedAt(80)
                         .stoppedAt(80)
                         .stoppedAt(80)
-                        .reported(80)
+                        .had(80, true)
                         .assessment()
                         .condition())
                 .isEqualTo(ClusterCondition.STOPPED);

@@ -23,12 +23,12 @@ class OlderDataTest {
 
     @Test
     void keepsThatDataAlthoughTheEmptyClusterHasNearlyReachedItsRevision() {
-        assertThat(commands(two.stoppedAt(150).had(5000))).containsExactly(FROM_ETCD3, REBUILD_ETCD3);
+        assertThat(commands(two.stoppedAt(150).had(5000, false))).containsExactly(FROM_ETCD3, REBUILD_ETCD3);
     }
 
     @Test
     void prefersASnapshotThatIsNewerThanTheStoppedMember() {
-        assertThat(commands(two.stoppedAt(1000).had(5000).saved(snapshot(4000))))
+        assertThat(commands(two.stoppedAt(1000).had(5000, false).saved(snapshot(4000))))
                 .startsWith("recover restore a.db prod", FROM_ETCD3);
     }
 
@@ -45,23 +45,25 @@ class OlderDataTest {
 
     @Test
     void restoresASnapshotIfAllMembersStartedEmpty() {
-        assertThat(commands(two.serving().had(5000).saved(snapshot(4000)))).startsWith("recover restore a.db prod");
+        assertThat(commands(two.serving().had(5000, false).saved(snapshot(4000))))
+                .startsWith("recover restore a.db prod");
     }
 
     @Test
     void doesNotRecommendASnapshotOfTheEmptyCluster() {
-        assertThat(commands(two.serving().had(5000).saved(snapshot(90)))).startsWith("snapshot list --context prod");
+        assertThat(commands(two.serving().had(5000, false).saved(snapshot(90))))
+                .startsWith("snapshot list --context prod");
     }
 
     @Test
     void looksAtASilentHostBeforeGivingUpItsData() {
-        assertThat(two.off().had(5000).assessment().advice().getFirst().effect())
+        assertThat(two.off().had(5000, false).assessment().advice().getFirst().effect())
                 .startsWith("start the hosts of etcd3");
     }
 
     @Test
     void acceptsTheSmallerLossOfARestoreBySomebodyElse() {
-        assertThat(two.serving().had(150).assessment().condition()).isEqualTo(ClusterCondition.HEALTHY);
+        assertThat(two.serving().had(150, false).assessment().condition()).isEqualTo(ClusterCondition.HEALTHY);
     }
 
     @Test
@@ -69,7 +71,7 @@ class OlderDataTest {
         two.serving().answering(1, "etcd1", 100).answering(1, "etcd2", 100).answering(2, "etcd3", 5000);
 
         assertThat(commands(two)).containsExactly(REBUILD_ETCD3, FROM_ETCD3);
-        assertThat(commands(two.had(4000))).containsExactly(FROM_ETCD3, REBUILD_ETCD3);
+        assertThat(commands(two.had(4000, false))).containsExactly(FROM_ETCD3, REBUILD_ETCD3);
     }
 
     private static LastSnapshot snapshot(long revision) {
