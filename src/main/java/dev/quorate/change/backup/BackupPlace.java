@@ -40,7 +40,7 @@ public final class BackupPlace implements AutoCloseable {
 
     /** @throws OperatorException if {@code storage} cannot be read */
     public BackupPlace(SnapshotStorage storage, QuorateHome home) throws InterruptedException {
-        this.series = Series.among(storage.sizes().keySet());
+        this.series = Series.among(storage.names());
         this.files = new PlaceFiles(storage, home);
     }
 

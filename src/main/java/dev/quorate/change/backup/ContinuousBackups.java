@@ -69,7 +69,7 @@ public record ContinuousBackups(QuorateHome home, Sessions sessions, SnapshotLoc
         Path path = Path.of(locations.folder().resolved(word));
         if (Files.exists(path)) {
             return Files.isDirectory(path)
-                    && !Series.among(new LocalStorage(path).sizes().keySet()).isEmpty();
+                    && !Series.among(new LocalStorage(path).names()).isEmpty();
         }
         return word.matches("rclone:.*|[^/:]+:(\\d+:)?(/.*)?") && !word.endsWith(".db");
     }

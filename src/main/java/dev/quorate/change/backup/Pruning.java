@@ -20,7 +20,7 @@ public record Pruning(SnapshotStorage storage, List<KeptSnapshot> snapshots, Lis
     /** @param candidates the snapshots that may be deleted, the newest first */
     public static Pruning of(SnapshotStorage storage, List<KeptSnapshot> candidates, Retention retention, Instant now)
             throws InterruptedException {
-        Set<String> names = new HashSet<>(storage.sizes().keySet());
+        Set<String> names = new HashSet<>(storage.names());
         List<KeptSnapshot> expired = new ArrayList<>(retention.expired(candidates, now));
         List<Series> before = Series.among(names);
         if (!before.isEmpty() && !before.getLast().snapshots().isEmpty()) {

@@ -66,7 +66,7 @@ public record SeriesReader(PlaceFiles place, Series series) {
 
     /** The follower may have begun the file {@code next} since the place was listed. */
     private Optional<String> unlessJustBegun(String next) throws InterruptedException {
-        boolean exists = place.storage().sizes().keySet().stream().anyMatch(name -> name.startsWith(next));
+        boolean exists = place.storage().names().stream().anyMatch(name -> name.startsWith(next));
         return exists ? Optional.empty() : Optional.of(location(next) + " is missing");
     }
 

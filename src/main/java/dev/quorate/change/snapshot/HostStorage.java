@@ -1,5 +1,6 @@
 package dev.quorate.change.snapshot;
 
+import java.util.Set;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
@@ -24,8 +25,6 @@ public record HostStorage(Host host, Path directory) implements SnapshotStorage 
 
     private static final ShellScript LIST = ShellScript.file("list-snapshots", "list the snapshots");
 
-    private static final Pattern SIZE = Pattern.compile("\\G(\\d{1,18}) ([^/\\x00]+)\\x00");
-
     /** A name has no slash, so that a host cannot choose where its file is written on this machine. */
     private static final Pattern ENTRY =
             Pattern.compile("\\G([^/\\x00]+)\\x00(\\d{1,18})\\x00(\\d{1,12})\\x00(\\w*)\\x00([^\\x00]*)\\x00");
@@ -36,14 +35,9 @@ public record HostStorage(Host host, Path directory) implements SnapshotStorage 
     }
 
     @Override
-    public Map<String, Long> sizes() throws InterruptedException {
+    public Set<String> names() throws InterruptedException {
         requireDirectory();
-        ShellCommand list = ShellCommand.reads(
-                "find", "-L", directory, "-maxdepth", "1", "-type", "f", "-ignore_readdir_race", "-printf", "%s %f\\0");
-        return SIZE.matcher(host.run(list.called("list " + directory)).orThrow().text())
-                .results()
-                .collect(Collectors.toMap(
-                        file -> file.group(2), file -> Long.valueOf(file.group(1)), (first, _) -> first));
+        return Set.copyOf(host.files().list(directory));
     }
 
     @Override

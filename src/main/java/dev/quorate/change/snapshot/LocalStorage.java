@@ -1,5 +1,6 @@
 package dev.quorate.change.snapshot;
 
+import java.util.Set;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
@@ -30,11 +31,11 @@ public record LocalStorage(Path directory) implements SnapshotStorage {
     }
 
     @Override
-    public Map<String, Long> sizes() {
+    public Set<String> names() {
         requireDirectory();
         return SnapshotFaults.reading(directory, () -> {
             try (Stream<Path> files = Files.list(directory)) {
-                return files.map(Path::toFile).collect(Collectors.toMap(File::getName, File::length));
+                return files.map(file -> file.getFileName().toString()).collect(Collectors.toSet());
             }
         });
     }

@@ -1,5 +1,6 @@
 package dev.quorate.change.snapshot;
 
+import java.util.Set;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.adapter.remote.CommandResult;
@@ -126,8 +127,8 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
     }
 
     @Override
-    public Map<String, Long> sizes() throws InterruptedException {
-        return files().stream().collect(Collectors.toMap(KeptSnapshot::name, KeptSnapshot::size, Math::max));
+    public Set<String> names() throws InterruptedException {
+        return files().stream().map(KeptSnapshot::name).collect(Collectors.toSet());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.quorate.change.snapshot;
 
+import java.util.Set;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +31,11 @@ public interface SnapshotStorage {
     void delete(String name) throws InterruptedException;
 
     /**
-     * The size of each file in bytes, by its name, whether it is a snapshot or not.
+     * The names of all files, whether they are snapshots or not.
      *
      * @throws OperatorException if the directory cannot be read
      */
-    Map<String, Long> sizes() throws InterruptedException;
+    Set<String> names() throws InterruptedException;
 
     /**
      * Like {@link #fetch}, for many files whose names have only letters, digits, dots and dashes. Those that do not exist are

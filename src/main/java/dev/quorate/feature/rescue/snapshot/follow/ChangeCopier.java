@@ -41,7 +41,9 @@ record ChangeCopier(
         FollowerPace pace = FollowerPace.in(target.place());
         long written = System.nanoTime();
         long begun = written;
+        HeapLimit heap = new HeapLimit();
         while (true) {
+            heap.enforce();
             timer.startIfDue();
             Duration pause = pace.changes().minusNanos(System.nanoTime() - begun);
             begun = System.nanoTime() + Math.max(0, pause.toNanos());
@@ -69,7 +71,7 @@ record ChangeCopier(
 
     /** A bucket accepts writes whatever has happened to the files before them. */
     private void requireOwnSeries() throws InterruptedException {
-        List<Series> all = Series.among(target.storage().sizes().keySet());
+        List<Series> all = Series.among(target.storage().names());
         if (all.isEmpty()
                 || all.getLast().files().isEmpty()
                 || !all.getLast().files().getLast().name().equals(writer.file())) {

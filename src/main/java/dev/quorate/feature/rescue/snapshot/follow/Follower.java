@@ -107,6 +107,9 @@ final class Follower {
             end.ifPresent(
                     found -> claim.requireNoOtherFollower(found, tools.clock().instant()));
             end.flatMap(SeriesEnd::problem).ifPresent(what -> tools.note().accept("warning: " + what));
+            if (newest.isEmpty() && started && gap.isEmpty()) {
+                throw new GapException("the earlier files have disappeared from the place");
+            }
             if (newest.isPresent() && gap.isEmpty()) {
                 return Continuation.of(newest.get(), end);
             }

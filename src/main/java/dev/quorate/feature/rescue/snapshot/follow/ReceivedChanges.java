@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ReceivedChanges {
 
-    private static final long MOST_BYTES = 4 << 20;
+    private static final long MOST_BYTES = 2_500_000;
     private static final Duration LONGEST_STALL = Duration.ofSeconds(20);
 
     private final long clusterId;

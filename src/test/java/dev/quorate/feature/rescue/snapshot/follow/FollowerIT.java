@@ -111,6 +111,19 @@ class FollowerIT {
     }
 
     @Test
+    void reportsThatThePlaceHasBecomeEmpty() throws Exception {
+        etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
+        try (RunningFollower follower = follower()) {
+            Files.move(place, directory.resolve("unmounted"));
+            Files.createDirectory(place);
+
+            follower.awaitRevision(put("a", "1"));
+
+            assertThat(follower.stop()).contains("gap: the earlier files have disappeared");
+        }
+    }
+
+    @Test
     void beginsANewSeriesForAnotherHistoryOfTheSameCluster() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
         try (RunningFollower follower = follower()) {
