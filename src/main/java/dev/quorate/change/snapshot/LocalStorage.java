@@ -1,13 +1,11 @@
 package dev.quorate.change.snapshot;
 
-import java.util.Set;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.format.snapshot.SnapshotFaults;
-import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -17,8 +15,8 @@ import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -1,10 +1,9 @@
 package dev.quorate.change.snapshot;
 
-import java.util.Set;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A directory with snapshots and their manifests: on this machine, on a host, or in storage that rclone reaches. */
 public interface SnapshotStorage {

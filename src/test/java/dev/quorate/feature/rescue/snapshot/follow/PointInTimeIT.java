@@ -12,10 +12,14 @@ import dev.quorate.testing.etcd.EtcdServer;
 import dev.quorate.testing.etcd.Shell;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,10 +54,20 @@ class PointInTimeIT {
         try (BackupPlace opened = new BackupPlace(place, new QuorateHome(directory))) {
             assertThat(opened.verify().problems()).isEmpty();
             assertThat(opened.verify().spans()).hasSize(1);
+            List<Callable<GeneratedHistory.State>> comparisons = new ArrayList<>();
             for (var state : states.entrySet()) {
                 RestorePoint point = opened.atRevision(state.getKey().revision());
                 assertThat(opened.at(state.getValue()).revision()).isEqualTo(point.revision());
-                compare(version, opened.snapshot(point).file().path(), state.getKey());
+                Path snapshot = opened.snapshot(point).file().path();
+                comparisons.add(() -> {
+                    compare(version, snapshot, state.getKey());
+                    return state.getKey();
+                });
+            }
+            try (ExecutorService members = Executors.newFixedThreadPool(4)) { // each mostly waits for its election
+                for (var comparison : members.invokeAll(comparisons)) {
+                    comparison.get();
+                }
             }
         }
     }
