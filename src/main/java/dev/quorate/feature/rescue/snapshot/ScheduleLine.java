@@ -78,7 +78,7 @@ final class ScheduleLine {
     /** @param members those that the line names */
     static FollowerChange follower(Values line, KnownCluster cluster, List<String> members, QuorateHome home) {
         refuseIf(members.size() > 1, "a continuous backup runs on one host", "give --member once");
-        refuseIf(line.given(KEEP_UPLOADED), "--keep-uploaded does not apply to --continuous", "use --keep");
+        refuseIf(line.given(KEEP_UPLOADED), "--keep-uploaded does not apply to --continuous", "write --keep instead");
         refuseIf(
                 line.given(UPLOAD) && line.given(DIRECTORY),
                 "a continuous backup has one place",
