@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,6 +54,20 @@ class DataDirectoriesIT {
                     .isEqualTo(EtcdVersion.parse(version)
                             .filter(etcdVersion -> etcdVersion.minor() >= 6)
                             .map(EtcdVersion::minorVersion));
+        }
+    }
+
+    @Test
+    void takesADatabaseThatWasNeverWrittenToForNoDataIfItsLogIsGone() throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
+            Path data = etcd.server(0).dataDirectory();
+            Waits.await("its first entries are in the database")
+                    .until(() ->
+                            DataDirectories.local().read(data).orElseThrow().consistentIndex() > 0);
+            etcd.server(0).kill();
+
+            assertThat(DataDirectories.local().examine(data, data.resolve("gone"), 0))
+                    .isEmpty();
         }
     }
 

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.TestFactory;
 /** {@code recover} is followed literally after generated faults of processes on this machine. */
 class GeneratedDisastersIT {
 
+    static final String SEEDS = "1-150";
+
     @AutoClose
     private final Seeds seeds = new Seeds(
             false,
@@ -23,6 +25,6 @@ class GeneratedDisastersIT {
     @Tag("long")
     @TestFactory
     Stream<DynamicTest> manySeeds() {
-        return seeds.tests("1-150");
+        return seeds.tests(SEEDS);
     }
 }

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("long")
 class GeneratedDisastersOnHostsIT {
 
+    static final String SEEDS = "1-20";
+
     private final AtomicInteger sets = new AtomicInteger();
     private final ThreadLocal<Integer> set = ThreadLocal.withInitial(sets::incrementAndGet);
 
@@ -24,6 +26,6 @@ class GeneratedDisastersOnHostsIT {
 
     @TestFactory
     Stream<DynamicTest> manySeeds() {
-        return seeds.tests("1-20");
+        return seeds.tests(SEEDS);
     }
 }

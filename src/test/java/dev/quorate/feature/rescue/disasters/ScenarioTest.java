@@ -1,0 +1,49 @@
+package dev.quorate.feature.rescue.disasters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.feature.rescue.disasters.Fault.Kind;
+import dev.quorate.feature.rescue.disasters.Fault.Part;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ScenarioTest {
+
+    private final List<Scenario> sandbox = scenarios(GeneratedDisastersIT.SEEDS, false);
+    private final List<Scenario> hosts = scenarios(GeneratedDisastersOnHostsIT.SEEDS, true);
+
+    @Test
+    void theSeedsOfTheSandboxHaveEveryFaultThatNeedsNoHosts() {
+        assertThat(faults(sandbox).map(Fault::kind).distinct())
+                .containsExactlyInAnyOrderElementsOf(Stream.of(Kind.values())
+                        .filter(kind -> !kind.needsHosts())
+                        .toList());
+        for (Kind kind : List.of(Kind.FLIP, Kind.CUT, Kind.DELETE, Kind.ROLL_BACK)) {
+            assertThat(faults(sandbox).filter(fault -> fault.kind() == kind).map(Fault::part))
+                    .contains(Part.LOG, Part.DATABASE, Part.RAFT_SNAPSHOT);
+        }
+    }
+
+    @Test
+    void theSeedsOfTheHostsHaveTheOtherFaults() {
+        assertThat(faults(hosts).map(Fault::kind)).contains(Kind.PARTITION, Kind.FULL_DISK);
+    }
+
+    @Test
+    void bothHaveEveryReleaseSizeAndLogin() {
+        for (List<Scenario> all : List.of(sandbox, hosts)) {
+            assertThat(all.stream().map(Scenario::version).distinct()).hasSize(4);
+            assertThat(all).extracting(each -> each.members().size()).containsOnly(1, 3, 5);
+            assertThat(all).extracting(Scenario::login).containsOnly(Scenario.Login.values());
+        }
+    }
+
+    private static List<Scenario> scenarios(String seeds, boolean hosts) {
+        return Seeds.parse(seeds).stream().map(seed -> Scenario.of(seed, hosts)).toList();
+    }
+
+    private static Stream<Fault> faults(List<Scenario> scenarios) {
+        return scenarios.stream().flatMap(scenario -> scenario.faults().stream());
+    }
+}
