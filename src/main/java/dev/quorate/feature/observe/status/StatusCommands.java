@@ -38,7 +38,7 @@ public final class StatusCommands implements CommandGroup {
                     Of each continuous backup it shows how much time is not saved yet.
 
                     The exit status is 0 if there is a quorum, 1 if there is none, the endpoints belong to different \
-                    clusters or a continuous backup has stopped, 2 if no endpoint answers.\
+                    clusters, the revision has fallen or a continuous backup has stopped, 2 if no endpoint answers.\
                     """)
                 .runs(this::show));
     }

@@ -1,9 +1,12 @@
 package dev.quorate.feature.observe.status;
 
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.backup.BackupProgress;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.View;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.Diagnosis;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,10 +47,16 @@ sealed interface StatusReport permits MembersReport, SilentReport {
     /** Fails if the cluster has no quorum. */
     void requireQuorum();
 
-    /** Fails if the cluster has no quorum, or a continuous backup has stopped. */
+    /** Fails if the cluster has no quorum, lacks writes that it had, or a continuous backup has stopped. */
     default void requireWorking() {
         requireQuorum();
         if (this instanceof MembersReport found) {
+            if (found.diagnosis().condition() == ClusterCondition.OLDER_DATA) {
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "the cluster lacks writes that it had",
+                        "run " + found.diagnosis().next());
+            }
             found.backups().continuous().forEach(BackupProgress::requireWorking);
         }
     }

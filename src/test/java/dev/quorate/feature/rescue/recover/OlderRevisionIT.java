@@ -40,6 +40,7 @@ class OlderRevisionIT {
             assertThat(run("cluster up lab --yes").output()).contains("data lost");
             assertThat(run("snapshot save " + home.resolve("a.db")).error())
                     .anyMatch(note -> note.contains("so data may be lost"));
+            assertThat(run("status").status()).isEqualTo(1);
             assertThat(run("recover").output()).contains("lab: data lost");
         }
     }
