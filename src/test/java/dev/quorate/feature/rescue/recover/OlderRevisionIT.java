@@ -37,6 +37,7 @@ class OlderRevisionIT {
             node.host().services().kill(node.service());
             Shell.run(node.dataDirectory(), List.of("sh", "-c", "rm -r member && mv ../earlier member"));
 
+            assertThat(run("recover").output()).contains("do: recover force-new-cluster --from etcd1");
             assertThat(run("cluster up lab --yes").output()).contains("data lost");
             assertThat(run("snapshot save " + home.resolve("a.db")).error())
                     .anyMatch(note -> note.contains("so data may be lost"));
