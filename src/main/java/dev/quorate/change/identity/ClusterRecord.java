@@ -52,6 +52,13 @@ public record ClusterRecord(
                         || member.matches(authority, header, clusterId));
     }
 
+    /** Whether data with these IDs is that of the left-out member {@code name}. */
+    public boolean retires(String name, long oldClusterId, long memberId) {
+        return leftOut.stream()
+                .filter(member -> member.name().equals(name))
+                .anyMatch(member -> retires(member.endpoint(), new ResponseHeader(oldClusterId, memberId, 0, 0)));
+    }
+
     /** Whether {@code node} is left out, and has not joined again on any host. */
     public boolean leavesOut(Node node) {
         return outsiders().contains(node.name());

@@ -1,6 +1,5 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
@@ -130,8 +129,7 @@ public final class FenceMember implements Step {
         return node.readData()
                 .filter(data -> member.clusterId() != 0 || isCalledSo(data))
                 .filter(data -> record.get()
-                        .filter(known -> known.retires(
-                                member.endpoint(), new ResponseHeader(data.clusterId(), data.memberId(), 0, 0)))
+                        .filter(known -> known.retires(member.name(), data.clusterId(), data.memberId()))
                         .isPresent());
     }
 

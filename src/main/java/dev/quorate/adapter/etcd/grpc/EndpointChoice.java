@@ -11,6 +11,11 @@ interface EndpointChoice {
     /** A ready channel to one of the endpoints of {@code calls}. Those in {@code avoided} are tried last. */
     ReadyChannel connect(Calls calls, Rpc<?, ?> rpc, Collection<Endpoint> avoided) throws InterruptedException;
 
+    /** Whether some endpoints may belong to a cluster that a recovery has replaced. */
+    default boolean expectsTwoClusters() {
+        return false;
+    }
+
     /** Receives the answer to a call that could have gone to several endpoints. */
     default void answered(Endpoint endpoint, Object answer) {}
 }

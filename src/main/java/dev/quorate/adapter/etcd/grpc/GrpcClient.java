@@ -25,7 +25,12 @@ final class GrpcClient implements EtcdClient {
     GrpcClient(EtcdSettings settings, EndpointChoice choice) {
         endpoints = settings.endpoints();
         channels = new Channels(settings);
-        calls = new Calls(endpoints, channels, new TokenAuthentication(settings.credentials()), settings, choice);
+        calls = new Calls(
+                endpoints,
+                channels,
+                new TokenAuthentication(settings.credentials(), choice::expectsTwoClusters),
+                settings,
+                choice);
         root = true;
     }
 

@@ -152,6 +152,11 @@ final class SameCluster implements EndpointChoice {
     }
 
     @Override
+    public boolean expectsTwoClusters() {
+        return retired.mayAnswer();
+    }
+
+    @Override
     public void answered(Endpoint endpoint, Object answer) {
         ResponseHeader header = switch (answer) {
             case io.etcd.jetcd.api.RangeResponse range -> Responses.header(range.getHeader());

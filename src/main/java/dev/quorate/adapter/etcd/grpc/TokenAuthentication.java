@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates calls with a token. Unless the operator gave one, it is requested with user and password before the
@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>etcd does not refuse a token from before a restore. The token contains an index of the log, and etcd holds the call until
  * the new log has reached it. A write that hangs so cannot be sent again. Therefore a token is in doubt as soon as the
- * connection on which it was issued ends, and is replaced before the next call.
+ * connection on which it was issued ends, and is replaced before the next call. For the same reason each endpoint gets its own
+ * token while the endpoints may belong to two clusters.
  */
 final class TokenAuthentication {
 
@@ -43,7 +44,10 @@ final class TokenAuthentication {
     /** A lock for each member, so that a member that does not answer its login delays no calls to the others. */
     private final Map<Endpoint, Object> logins = new ConcurrentHashMap<>();
 
-    private @Nullable Login login;
+    private final BooleanSupplier separate;
+
+    /** By the endpoint that each is for; empty for all endpoints. */
+    private final Map<Optional<Endpoint>, Login> tokens = new ConcurrentHashMap<>();
 
     /** The result of one login. Its token is empty if the cluster has authentication disabled. */
     private static final class Login {
@@ -56,11 +60,16 @@ final class TokenAuthentication {
     }
 
     TokenAuthentication(Optional<Identity> identity) {
+        this(identity, () -> false);
+    }
+
+    /** @param separate whether the endpoints may belong to different clusters now */
+    TokenAuthentication(Optional<Identity> identity, BooleanSupplier separate) {
+        this.separate = separate;
         credentials = identity.filter(Credentials.class::isInstance).map(Credentials.class::cast);
-        login = identity.filter(Token.class::isInstance)
+        identity.filter(Token.class::isInstance)
                 .map(Token.class::cast)
-                .map(given -> new Login(given.text()))
-                .orElse(null);
+                .ifPresent(given -> tokens.put(Optional.empty(), new Login(given.text())));
     }
 
     /**
@@ -70,7 +79,7 @@ final class TokenAuthentication {
      */
     boolean authenticate(Metadata headers, ReadyChannel channel, Deadline deadline)
             throws CallFailedException, InterruptedException {
-        Login before = login();
+        Login before = tokens.get(key(channel.endpoint()));
         Login known = before;
         if (credentials.isPresent() && (known == null || known.doubted)) {
             known = logIn(channel, deadline, headers.containsKey(Calls.HAS_LEADER));
@@ -85,7 +94,7 @@ final class TokenAuthentication {
     private Login logIn(ReadyChannel channel, Deadline deadline, boolean needsLeader)
             throws CallFailedException, InterruptedException {
         synchronized (logins.computeIfAbsent(channel.endpoint(), _ -> new Object())) {
-            Login known = login();
+            Login known = tokens.get(key(channel.endpoint()));
             if (known == null) {
                 return keep(fetch(channel, new Metadata(), deadline), channel);
             }
@@ -109,29 +118,25 @@ final class TokenAuthentication {
         return Deadline.after(deadline.timeRemaining(TimeUnit.NANOSECONDS) / 2, TimeUnit.NANOSECONDS);
     }
 
-    private synchronized @Nullable Login login() {
-        return login;
+    private Optional<Endpoint> key(Endpoint endpoint) {
+        return credentials.isPresent() && separate.getAsBoolean() ? Optional.of(endpoint) : Optional.empty();
     }
 
     private Login keep(String token, ReadyChannel issuer) {
         Login fetched = new Login(token);
-        synchronized (this) {
-            login = fetched;
-        }
+        tokens.put(key(issuer.endpoint()), fetched);
         issuer.channel().notifyWhenStateChanged(ConnectivityState.READY, () -> fetched.doubted = true);
         return fetched;
     }
 
     /** Whether authentication was disabled at the last login. */
-    synchronized boolean lacksToken() {
-        return login != null && login.token.isEmpty();
+    boolean lacksToken() {
+        return tokens.values().stream().anyMatch(login -> login.token.isEmpty());
     }
 
     /** Lets the next call log in first, because this one got no answer. Behind a proxy, that is the only sign of a restore. */
-    synchronized void doubt() {
-        if (login != null) {
-            login.doubted = true;
-        }
+    void doubt() {
+        tokens.values().forEach(login -> login.doubted = true);
     }
 
     /**
@@ -157,7 +162,7 @@ final class TokenAuthentication {
     /** Returns false if there is no way to get another token. */
     private synchronized boolean discard() {
         if (credentials.isPresent()) {
-            login = null;
+            tokens.clear();
         }
         return credentials.isPresent();
     }

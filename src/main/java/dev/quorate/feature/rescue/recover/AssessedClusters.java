@@ -7,6 +7,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.journal.RecordedRetirements;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.Quoting;
@@ -116,7 +117,7 @@ final class AssessedClusters {
                             .connection(cluster)
                             .withTimeouts(sessions.current().etcd().timeouts()))
                     .orElseGet(shared.connections()::settings);
-            client = shared.clients().connect(settings);
+            client = shared.clients().connect(settings, new RecordedRetirements(shared.home()));
         } catch (OperatorException e) {
             if (e.failure().exitCode() == ExitCode.INTERRUPTED || e.failure().exitCode() == ExitCode.BAD_ARGUMENTS) {
                 throw e;

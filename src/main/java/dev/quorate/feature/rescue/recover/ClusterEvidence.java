@@ -81,9 +81,18 @@ record ClusterEvidence(
         return state.map(ClusterState::clusterId).or(this::clusterIdOnDisk);
     }
 
-    /** The ID that most data directories have. */
+    /** Whether its data is that of a cluster which a recovery has replaced. */
+    private boolean isRetired(MemberEvidence member) {
+        return member.data()
+                .flatMap(data -> history.record()
+                        .filter(record -> record.retires(member.name(), data.clusterId(), data.memberId())))
+                .isPresent();
+    }
+
+    /** The ID that most data directories have, of those that are not retired. */
     private Optional<Long> clusterIdOnDisk() {
         Map<Long, Long> counts = members.stream()
+                .filter(member -> !isRetired(member))
                 .flatMap(member -> member.data().stream())
                 .filter(DataDirectory::startable)
                 .collect(Collectors.groupingBy(DataDirectory::clusterId, Collectors.counting()));
@@ -95,6 +104,9 @@ record ClusterEvidence(
     }
 
     MemberCondition conditionOf(MemberEvidence member) {
+        if (isRetired(member)) {
+            return MemberCondition.FOREIGN;
+        }
         MemberCondition found = member.condition(clusterId());
         boolean hidden = state.filter(seen -> member.state().filter(seen::hides).isPresent())
                 .isPresent();

@@ -1,6 +1,5 @@
 package dev.quorate.feature.rescue.recover;
 
-import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.change.identity.ClusterRecord;
 import dev.quorate.change.identity.LeftOutMember;
 import dev.quorate.feature.rescue.recover.EndpointEvidence.Identity;
@@ -80,7 +79,6 @@ record OldCluster(ClusterEvidence evidence) {
                 .mapToLong(LeftOutMember::memberId)
                 .findFirst()
                 .orElse(0);
-        return record.retires(endpoint.endpoint().authority(), new ResponseHeader(member.clusterId(), id, 0, 0))
-                && record.leftOut().stream().anyMatch(old -> old.name().equals(member.member()));
+        return record.retires(member.member(), member.clusterId(), id);
     }
 }

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,11 +65,45 @@ class OldMajorityIT {
                                 .output())
                         .contains("stray-key", "rescued");
             }
+            cluster.host("etcd1").services().stop("etcd");
+            assertThat(run("recover").output())
+                    .contains("etcd1, stopped", "etcd2, data of another cluster", "do: cluster up");
+            cluster.host("etcd1").services().start("etcd");
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> run("recover").output().contains("etcd1, serves"));
             follow("do: (.*)", "$1 --yes");
             follow("do: (.*)", "$1 --yes");
 
             assertThat(run("recover").output()).contains("lab: healthy");
             assertThat(cluster.missing(List.of("kept", "rescued", "later"))).isEmpty();
+        }
+    }
+
+    /** etcd holds a call whose token is from a cluster with a longer log. */
+    @Tag("long")
+    @Test
+    void aSessionWithAPasswordSeesBothClusters() throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(home, 3)) {
+            cluster.up();
+            run(
+                    "cluster up lab --yes;" + "put kept 1;".repeat(30)
+                            + "user add root --new-user-password pw; user grant-role root root; auth enable --yes --user root:pw");
+            for (String member : List.of("etcd1", "etcd2", "etcd3")) {
+                cluster.host(member).services().kill("etcd");
+            }
+            run("recover force-new-cluster --without etcd2 --without etcd3 --yes");
+            cluster.host("etcd2").services().start("etcd");
+            cluster.host("etcd3").services().start("etcd");
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> run("get kept --user root:pw --context lab --endpoints "
+                                            + cluster.settings().endpoints().getLast())
+                                    .status()
+                            == 0);
+
+            Program.Result result = run("set user root:pw; put rescued 1; get rescued; status");
+
+            assertThat(result.output()).contains("OK", "rescued", "different clusters");
+            assertThat(run("recover --user root:pw").output()).contains("do: recover fence");
         }
     }
 
