@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A fault that {@code recover} or {@code doctor} has found, and that the endpoints alone do not show: a full disk, or members
+ * A fault that {@code recover}, {@code doctor} or {@code cluster up} has found, and that the endpoints alone do not show: a full disk, or members
  * whose data differs. It is recorded so that {@code status} and the prompt do not call that cluster healthy. It holds until
  * the next such check, until the members or their data are replaced, and at most for an hour.
  *
@@ -93,7 +93,7 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
 
     /** {@code found}, unless this is worse. */
     Diagnosis addTo(Diagnosis found, String flags, Instant now) {
-        String age = "found %s ago by recover or doctor, and not checked since"
+        String age = "found %s ago, and not checked since"
                 .formatted(DurationText.rough(Duration.between(checked, now)));
         return severity.compareTo(found.severity()) > 0
                 ? found.refinedTo(condition, List.of(age), List.of(Diagnosis.closerCheck(flags)))

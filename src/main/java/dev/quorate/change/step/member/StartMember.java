@@ -44,6 +44,11 @@ public final class StartMember extends InformedStep<StartMember.Found> {
         return new StartMember(node, Optional.empty());
     }
 
+    /** The cluster, if this step has started one of its members with the data that it had before. */
+    public Optional<RunningCluster> returnedTo() {
+        return cluster.filter(_ -> started && node.joined());
+    }
+
     @Override
     public String title() {
         return TITLE;
