@@ -23,7 +23,7 @@ public record ManifestGuards(OperationContext cluster) {
     }
 
     /** Edits those manifests, and restarts their members one at a time. */
-    public Stage apply() {
+    public Stage apply(RestartRules rules) {
         return Stage.oneByOne(pods(), node -> {
             GuardManifest edit = new GuardManifest(node);
             return new SwitchMember(
@@ -31,7 +31,7 @@ public record ManifestGuards(OperationContext cluster) {
                     node.name(),
                     List.of(edit),
                     new RestartMember(
-                            node, List.of(edit.awaited()), cluster.etcd(), ExpectedVotes.NONE, RestartRules.USUAL));
+                            node, List.of(edit.awaited()), cluster.etcd(), ExpectedVotes.NONE, rules));
         });
     }
 }

@@ -107,9 +107,9 @@ public final class ClusterCommands implements CommandGroup {
     private CommandSpec guard() {
         return command(choice, "guard", "Prevents members from starting without their data", Effect.DISRUPTS)
                 .example("cluster guard prod")
-                .flags(PlanHash.APPROVE)
+                .flags(RollingFlags.OUTAGE, RollingFlags.SOAK, PlanHash.APPROVE)
                 .details(ClusterHelp.GUARD)
-                .runs(line -> operations.get().run(line, choice.cluster(line), new GuardCluster()));
+                .runs(line -> operations.get().run(line, choice.cluster(line), new GuardCluster(RollingFlags.rules(line))));
     }
 
     /** A command {@code cluster WORD} that works on the hosts of a cluster. */

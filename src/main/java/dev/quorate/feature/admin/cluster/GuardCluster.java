@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
@@ -17,7 +18,7 @@ import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 
 /** Does for an existing cluster what {@code cluster up} does last for a new one, and nothing else. */
-record GuardCluster() implements ClusterOperation {
+record GuardCluster(RestartRules rules) implements ClusterOperation {
     @Override
     public String name() {
         return "cluster guard";
@@ -35,7 +36,7 @@ record GuardCluster() implements ClusterOperation {
         return List.of(
                 stages.checkRecord(),
                 stages.preventEmptyStart(),
-                new ManifestGuards(cluster).apply(),
+                new ManifestGuards(cluster).apply(rules),
                 stages.recordCluster());
     }
 
