@@ -72,7 +72,7 @@ backup_restore_row() {
         [[ $(recovery_etcdctl "$name" get changes/ --prefix | sha256sum) == "$before" ]] || die "$name does not have all changes"
     done
     theirs=$(once backup_replay)
-    [[ $(<"$work/replayed") == *": $((keys / 32 * 8))" ]] || die "the replay does not have all changes"
+    [[ $(<"$work/replayed") == *": $((8 * (keys / 32)))" ]] || die "the replay does not have all changes"
     row "restore of 100 MiB and $keys changes on three hosts (beside replaying them one by one)" "$theirs" "$ours" 1
     echo "| most memory of the follower meanwhile | – | $memory MB | – | 1 |"
 }

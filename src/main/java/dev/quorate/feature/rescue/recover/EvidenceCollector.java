@@ -259,13 +259,8 @@ final class EvidenceCollector {
                 .findFirst();
     }
 
-    private ClusterEvidence evidence(
-            AssessedCluster assessed,
-            Endpoints endpoints,
-            List<MemberEvidence> members,
-            Optional<UnfinishedRecovery> recovery,
-            ClusterHistory history) {
-        Optional<Long> clusterId = endpoints
+    private static Optional<Long> clusterId(Endpoints endpoints, List<MemberEvidence> members) {
+        return endpoints
                 .state()
                 .map(ClusterState::clusterId)
                 .or(() -> members.stream()
@@ -273,6 +268,15 @@ final class EvidenceCollector {
                         .map(data -> data.clusterId())
                         .filter(id -> id != 0)
                         .findFirst());
+    }
+
+    private ClusterEvidence evidence(
+            AssessedCluster assessed,
+            Endpoints endpoints,
+            List<MemberEvidence> members,
+            Optional<UnfinishedRecovery> recovery,
+            ClusterHistory history) {
+        Optional<Long> clusterId = clusterId(endpoints, members);
         Optional<RevisionRecord> highest = assessed.known()
                 .filter(_ -> !endpoints.quorum())
                 .flatMap(known -> clusterId.flatMap(new SeenRevision(known.home())::of))
