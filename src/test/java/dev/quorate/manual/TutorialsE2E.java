@@ -83,6 +83,10 @@ class TutorialsE2E {
         knowNames(text, places);
         verify(tutorial, List.copyOf(places.values()));
 
+        if (tutorial.equals("004")) { // it was restored by hand, which has changed its ID
+            assertThat(quorate.run("cluster", "up", "--file", file.toString(), "--yes").error())
+                    .contains("record cluster ID on etcd-004: done", "1 step made changes");
+        }
         BuiltProgram.Result again = quorate.run("cluster", "up", "--file", file.toString(), "--yes");
         assertThat(again.error()).contains("cluster up: already up to date");
 

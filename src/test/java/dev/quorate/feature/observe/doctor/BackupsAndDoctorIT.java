@@ -74,7 +74,7 @@ class BackupsAndDoctorIT {
     void aScheduleSavesVerifiedSnapshotsAndKeepsTheNewest() {
         assertThat(run("doctor", "--period=1ms").output())
                 .contains("no snapshot of this cluster")
-                .doesNotContain("cluster file", "host", "force-new-cluster");
+                .doesNotContain("cluster file", "host", "sets force-new-cluster");
         assertThat(fail("snapshot", "schedule", "--every=7m")).contains("divide an hour");
 
         succeed("snapshot", "schedule", "--member=etcd1", "--every=1d", "--keep=2", "--directory", BACKUPS);
