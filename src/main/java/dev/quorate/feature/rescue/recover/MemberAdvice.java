@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What to do about one member while the others have a quorum. */
 record MemberAdvice(ClusterEvidence evidence) {
@@ -167,6 +168,17 @@ record MemberAdvice(ClusterEvidence evidence) {
                 "recover member " + Quoting.of(member) + evidence.scope(),
                 "copies the data of the majority; writes that only " + member
                         + " has are lost to the cluster, and moved aside on its host");
+    }
+
+    /** A member is rebuilt only from members that all agree, so all but the first of {@code outvoted} leave before. */
+    List<Advice> rebuildAll(List<String> outvoted) {
+        Stream<Advice> removals = outvoted.stream()
+                .skip(1)
+                .map(name -> new Advice(
+                        "member remove " + Quoting.of(name) + evidence.context(),
+                        "no member can be rebuilt while the data of %s differs too; its files stay, and it joins again later; %s"
+                                .formatted(name, Advice.NOTHING_LOST)));
+        return Stream.concat(removals, outvoted.stream().map(this::rebuild)).toList();
     }
 
     /** Advice to run a command that needs a cluster file; if only endpoints are known, advice to create it. */

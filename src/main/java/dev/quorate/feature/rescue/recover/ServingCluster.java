@@ -42,8 +42,9 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
         if (!hashes.differ() && !state.raised(Alarm.Type.CORRUPT)) {
             return Optional.empty();
         }
-        List<Advice> advice = (hashes.differ() ? outvoted(hashes) : alarmed(hashes))
-                .stream().map(members::rebuild).toList();
+        List<Advice> advice = hashes.differ()
+                ? members.rebuildAll(outvoted(hashes))
+                : alarmed(hashes).stream().map(members::rebuild).toList();
         return found(
                 ClusterCondition.CORRUPT,
                 List.of(hashes.differ() ? hashes.text(state.members()) : "the alarm CORRUPT is raised"),
