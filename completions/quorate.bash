@@ -301,8 +301,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--soak=' '--approve=' '1=live')
         ;;
     'cluster guard')
-        flags=(--file --sudo-password-file --sudo-password-env --approve)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --allow-outage --soak --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--soak=' '--approve=' '1=live')
         ;;
     'cluster down')
         flags=(--file --sudo-password-file --sudo-password-env --member --purge --last --approve)

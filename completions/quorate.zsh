@@ -301,8 +301,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--member=live' '--soak=' '--approve=' '1=live')
         ;;
     'cluster guard')
-        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
+        flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--allow-outage:allows a restart that leaves the cluster without a quorum until the member is back' '--soak:how long the cluster must keep its leader before the next member is restarted' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--soak=' '--approve=' '1=live')
         ;;
     'cluster down')
         flags=('--file:the cluster file, instead of the one kept under its name' '--sudo-password-file:takes the password for sudo on the hosts from the first line of this file' '--sudo-password-env:takes the password for sudo on the hosts from this variable' '--member:only this member; the others keep running' '--purge:deletes the members'\'' data permanently' '--last:allows removing the last member' '--approve:runs without questions, but only the plan for which --dry-run printed this hash')

@@ -84,7 +84,8 @@ class TutorialsE2E {
         verify(tutorial, List.copyOf(places.values()));
 
         if (tutorial.equals("004")) { // it was restored by hand, which has changed its ID
-            assertThat(quorate.run("cluster", "up", "--file", file.toString(), "--yes").error())
+            assertThat(quorate.run("cluster", "up", "--file", file.toString(), "--yes")
+                            .error())
                     .contains("record cluster ID on etcd-004: done", "1 step made changes");
         }
         BuiltProgram.Result again = quorate.run("cluster", "up", "--file", file.toString(), "--yes");

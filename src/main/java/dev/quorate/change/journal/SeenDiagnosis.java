@@ -93,8 +93,8 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
 
     /** {@code found}, unless this is worse. */
     Diagnosis addTo(Diagnosis found, String flags, Instant now) {
-        String age = "found %s ago, and not checked since"
-                .formatted(DurationText.rough(Duration.between(checked, now)));
+        String age =
+                "found %s ago, and not checked since".formatted(DurationText.rough(Duration.between(checked, now)));
         return severity.compareTo(found.severity()) > 0
                 ? found.refinedTo(condition, List.of(age), List.of(Diagnosis.closerCheck(flags)))
                         .atLeast(severity)

@@ -30,8 +30,7 @@ public record ManifestGuards(OperationContext cluster) {
                     edit.title(),
                     node.name(),
                     List.of(edit),
-                    new RestartMember(
-                            node, List.of(edit.awaited()), cluster.etcd(), ExpectedVotes.NONE, rules));
+                    new RestartMember(node, List.of(edit.awaited()), cluster.etcd(), ExpectedVotes.NONE, rules));
         });
     }
 }

@@ -1,19 +1,19 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.step.member.StartMember;
-import dev.quorate.change.home.ClusterHome;
-import dev.quorate.change.journal.SeenDiagnosis;
-import dev.quorate.session.health.Diagnosis;
-import dev.quorate.session.health.ClusterCondition;
-import java.time.Clock;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.journal.SeenDiagnosis;
 import dev.quorate.change.node.RunningCluster;
+import dev.quorate.change.step.member.StartMember;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberHashes;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,7 +29,8 @@ final class ReturnedData {
      */
     static void requireSame(PlanReport report, ClusterHome home) throws InterruptedException {
         Optional<RunningCluster> cluster = report.outcomes().stream()
-                .flatMap(outcome -> outcome.step() instanceof StartMember start ? start.returnedTo().stream() : Stream.empty())
+                .flatMap(outcome ->
+                        outcome.step() instanceof StartMember start ? start.returnedTo().stream() : Stream.empty())
                 .findFirst();
         if (cluster.isEmpty()) {
             return;
@@ -38,7 +39,11 @@ final class ReturnedData {
             if (ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state) {
                 MemberHashes hashes = MemberHashes.of(client, state.members(), RunningCluster.LONGEST_LOOK);
                 if (hashes.differ()) {
-                    SeenDiagnosis.keep(home, state, Diagnosis.of(ClusterCondition.CORRUPT, ""), Clock.systemUTC().instant());
+                    SeenDiagnosis.keep(
+                            home,
+                            state,
+                            Diagnosis.of(ClusterCondition.CORRUPT, ""),
+                            Clock.systemUTC().instant());
                     throw OperatorException.of(
                             ExitCode.ERROR,
                             "all members run, but their data differs: " + hashes.text(state.members()),

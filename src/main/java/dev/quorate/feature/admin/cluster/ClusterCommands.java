@@ -109,7 +109,8 @@ public final class ClusterCommands implements CommandGroup {
                 .example("cluster guard prod")
                 .flags(RollingFlags.OUTAGE, RollingFlags.SOAK, PlanHash.APPROVE)
                 .details(ClusterHelp.GUARD)
-                .runs(line -> operations.get().run(line, choice.cluster(line), new GuardCluster(RollingFlags.rules(line))));
+                .runs(line ->
+                        operations.get().run(line, choice.cluster(line), new GuardCluster(RollingFlags.rules(line))));
     }
 
     /** A command {@code cluster WORD} that works on the hosts of a cluster. */

@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
@@ -10,6 +9,7 @@ import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.ManifestGuards;
 import dev.quorate.change.stages.SwitchMember;
+import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
