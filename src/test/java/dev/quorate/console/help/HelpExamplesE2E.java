@@ -105,7 +105,9 @@ class HelpExamplesE2E {
 
     /** The example with the names, addresses, paths and revisions of this test. */
     private static String local(String example) {
-        return example.replaceAll("\\bprod\\b", "sandbox")
+        return example.replaceAll("^(snapshot (?:get|ls|put-back)) /backups/prod", "$1 backup.db")
+                .replaceAll("--at (10:42|'20m ago')", "--at now")
+                .replaceAll("\\bprod\\b", "sandbox")
                 .replaceAll("\\b(10|203)\\.(?=\\d)", "127.")
                 .replace("--period 30s", "--period 1s")
                 .replace("3.5.33", EtcdBinaries.V3_5)

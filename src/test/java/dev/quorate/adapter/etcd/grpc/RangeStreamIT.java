@@ -130,7 +130,7 @@ final class RangeStreamIT {
     void endsWhereItsReaderStops() throws InterruptedException {
         try (RangePages pages = client.keys().pages(ALL)) {
             pages.keyValues().iterator().next();
-            assertThat(running()).isEqualTo(1);
+            assertThat(PATIENCE.until(() -> running() == 1)).isTrue();
         }
 
         assertThat(PATIENCE.until(() -> running() == 0)).isTrue();

@@ -116,9 +116,11 @@ final class Rules {
         return result.output() + String.join("\n", result.error());
     }
 
-    /** Judges the cluster if the command succeeded and called all members healthy. */
+    /** Judges the cluster if the command succeeded, called all members healthy and named no blocker. */
     void judgeClaim(String command, Program.Result result) throws IOException, InterruptedException {
-        if (result.status() == 0 && ALL_HEALTHY.matcher(textOf(result)).find()) {
+        String text = textOf(result);
+        boolean blocker = text.lines().anyMatch(line -> line.startsWith("blocker: "));
+        if (result.status() == 0 && !blocker && ALL_HEALTHY.matcher(text).find()) {
             judgeData(command);
         }
     }
