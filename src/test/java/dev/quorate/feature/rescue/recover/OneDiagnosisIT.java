@@ -98,7 +98,7 @@ class OneDiagnosisIT {
         Path database = data("etcd2").resolve("snap/db");
         String bytes = Files.readString(database, StandardCharsets.ISO_8859_1);
         Files.writeString(database, bytes.replace(VALUE, VALUE.replace('a', 'b')), StandardCharsets.ISO_8859_1);
-        all.type("cluster up --yes");
+        assertThat(all.run("cluster up --yes").status()).isEqualTo(1);
         assertThat(all.agreeOn("corrupt", "blocker")).containsExactly("recover member etcd2");
         all.type("recover member etcd2 --yes");
         assertThat(all.type("status")).doesNotContain("blocker");

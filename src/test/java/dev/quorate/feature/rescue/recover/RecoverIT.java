@@ -138,8 +138,11 @@ class RecoverIT {
                 database,
                 Files.readString(database, StandardCharsets.ISO_8859_1).replace(VALUE, VALUE.replace('a', 'b')),
                 StandardCharsets.ISO_8859_1);
-        type("cluster up --yes");
+        Program.Result started = run("cluster up --yes");
 
+        assertThat(started.status()).isEqualTo(1);
+        assertThat(started.error()).anyMatch(line -> line.contains("all members run, but their data differs"));
+        assertThat(run("status").output()).contains("blocker: a member has damaged data");
         assertThat(run("recover member etcd1 --yes").error())
                 .anyMatch(line -> line.contains("the other members differ"));
         type(advice("a member has damaged data") + " --yes");
