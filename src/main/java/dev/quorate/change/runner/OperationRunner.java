@@ -119,7 +119,11 @@ public final class OperationRunner {
                 operation.name(),
                 tools.clock(),
                 () -> runAlone(line, cluster, operation, timestamp, control));
+        Optional<OperatorException> difference = ReturnedData.difference(report, cluster.home(), tools.clock());
         operation.done(line, cluster, report);
+        if (difference.isPresent()) {
+            throw difference.get();
+        }
         report.requireClear();
         return report;
     }

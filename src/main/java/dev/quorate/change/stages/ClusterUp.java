@@ -135,7 +135,6 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
         if (RevisionRecord.of(cluster.home()).isEmpty()) {
             RevisionRecord.write(cluster.home(), 0);
         }
-        ReturnedData.requireSame(report, cluster.home());
         ending.of(line, cluster);
     }
 

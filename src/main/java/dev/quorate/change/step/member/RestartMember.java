@@ -25,7 +25,7 @@ import java.util.Optional;
  * quorum without it, which is checked right before the restart, and the leadership is moved away first. The step ends when
  * the member has caught up. The leader is restarted last, so that the leadership moves only once, to a member that keeps it.
  */
-public final class RestartMember extends InformedStep<StepState> {
+public final class RestartMember extends InformedStep<StepState> implements ReturningStep {
 
     public static final String TITLE = "restart member";
 
@@ -58,6 +58,11 @@ public final class RestartMember extends InformedStep<StepState> {
     @Override
     public String target() {
         return node.name();
+    }
+
+    @Override
+    public Optional<RunningCluster> returnedTo() {
+        return starting.returnedTo();
     }
 
     @Override
@@ -172,7 +177,9 @@ public final class RestartMember extends InformedStep<StepState> {
             start();
             return;
         }
-        Optional<ClusterState> before = look();
+        // Without a quorum there is no service to protect, and the member cannot become healthy alone.
+        Optional<ClusterState> before =
+                look().filter(state -> !rules.outage() || state.votes().present());
         if (before.isEmpty()) {
             node.host().services().restart(node.service());
             // for a moment the process is still the shell that starts etcd

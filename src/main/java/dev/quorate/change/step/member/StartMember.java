@@ -18,7 +18,7 @@ import java.util.Optional;
  * Starts a member, or resumes it if it was paused. The members of a new cluster are started together, because none is ready
  * before a majority runs.
  */
-public final class StartMember extends InformedStep<StartMember.Found> {
+public final class StartMember extends InformedStep<StartMember.Found> implements ReturningStep {
 
     static final String TITLE = "start member";
 
@@ -44,7 +44,7 @@ public final class StartMember extends InformedStep<StartMember.Found> {
         return new StartMember(node, Optional.empty());
     }
 
-    /** The cluster, if this step has started one of its members with the data that it had before. */
+    @Override
     public Optional<RunningCluster> returnedTo() {
         return cluster.filter(_ -> started && node.joined());
     }

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One real cluster goes through one disaster after another, and is repaired each time by what {@code recover} says to type. */
 @Timeout(300)
@@ -129,19 +130,20 @@ class RecoverIT {
         assertThat(run(line).error()).anyMatch(each -> each.contains(hint));
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster up", "cluster restart"})
     @Order(2)
-    void rebuildsAMemberThatServesWrongDataButNoOther() throws Exception {
+    void rebuildsAMemberThatServesWrongDataButNoOther(String start) throws Exception {
         cluster.host("etcd2").services().stop("etcd");
         Path database = cluster.host("etcd2").root().resolve("var/lib/etcd/member/snap/db");
         Files.writeString(
                 database,
                 Files.readString(database, StandardCharsets.ISO_8859_1).replace(VALUE, VALUE.replace('a', 'b')),
                 StandardCharsets.ISO_8859_1);
-        Program.Result started = run("cluster up --yes");
+        Program.Result started = run(start + " --yes");
 
         assertThat(started.status()).isEqualTo(1);
-        assertThat(started.error()).anyMatch(line -> line.contains("all members run, but their data differs"));
+        assertThat(started.error()).anyMatch(line -> line.contains("run, but their data differs"));
         assertThat(run("status").output()).contains("blocker: a member has damaged data");
         assertThat(run("recover member etcd1 --yes").error())
                 .anyMatch(line -> line.contains("the other members differ"));
