@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Membership;
 import dev.quorate.adapter.etcd.PeerUrls;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -52,6 +53,7 @@ public final class MemberCommands implements CommandGroup {
     private final ManualStart start;
     private final MemberFinder finder;
     private final VoteGuard guard;
+    private final ConnectedMembers connected;
     private final boolean asEtcdctl;
 
     MemberCommands(Connections connections, boolean asEtcdctl, ManualStart start) {
@@ -60,6 +62,8 @@ public final class MemberCommands implements CommandGroup {
         this.connections = connections;
         this.finder = new MemberFinder(connections);
         this.guard = new VoteGuard(connections);
+        this.connected =
+                new ConnectedMembers(Sleeper.real(), asEtcdctl ? Duration.ZERO : ConnectedMembers.LONGER_THAN_ETCD);
     }
 
     @Override
@@ -114,8 +118,11 @@ public final class MemberCommands implements CommandGroup {
         boolean learner = line.get(LEARNER);
         guard.beforeAdding(line, line.get(NEW_NAME), learner, urls);
         Compat release = asEtcdctl && learner ? releaseOfServers() : Compat.AUTO;
-        var added =
-                new MemberAddedView(membership().add(urls, learner), line.get(NEW_NAME), line.get(PEER_URLS), release);
+        var added = new MemberAddedView(
+                connected.change(() -> membership().add(urls, learner)),
+                line.get(NEW_NAME),
+                line.get(PEER_URLS),
+                release);
         line.print(HexIds.ofMembers(added, line.hex()));
         start.allow(line, urls);
     }
@@ -135,7 +142,8 @@ public final class MemberCommands implements CommandGroup {
     private void remove(Invocation line) throws InterruptedException {
         long target = finder.find(line.get(WHICH));
         Membership staying = guard.beforeRemoving(line, target).membership();
-        line.print(HexIds.ofMembers(MembershipChangeView.removed(target, staying.remove(target)), line.hex()));
+        var removed = MembershipChangeView.removed(target, connected.change(() -> staying.remove(target)));
+        line.print(HexIds.ofMembers(removed, line.hex()));
     }
 
     private void update(Invocation line) throws InterruptedException {
