@@ -7,7 +7,6 @@ import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRenewals;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
-import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -143,6 +142,19 @@ class OneDiagnosisIT {
         follow(steps.subList(1, 2));
     }
 
+    @Test
+    @Tag("long")
+    void aLostKeyOfTheCaWithALostQuorum() throws Exception {
+        start(3);
+        Files.delete(cluster.known().pki(Clock.systemUTC()).authorityKeyFile());
+        wipe("etcd2");
+        wipe("etcd3");
+
+        assertThat(all.type("recover certificates --new-ca --yes")).contains("too few members are left");
+
+        follow(all.agreeOn("quorum-lost", "blocker"));
+    }
+
     private void start(int members) {
         cluster = LocalCluster.of(home, members).running(System.getProperty("etcd.version", EtcdBinaries.V3_5));
         cluster.up();
@@ -156,10 +168,9 @@ class OneDiagnosisIT {
         assertThat(cluster.missing(List.of("kept"))).isEmpty();
     }
 
-    /** etcd refuses that until its members have been connected for some seconds. */
     private void addMemberThatNeverStarts() {
         String url = cluster.settings().endpoints().getFirst().text().replaceFirst("\\d+$", "1");
-        Waits.await("member add").untilAsserted(() -> all.type("member add never --peer-urls " + url + " --yes"));
+        all.type("member add never --peer-urls " + url + " --yes");
     }
 
     private void kill(String member) throws InterruptedException {
