@@ -7,6 +7,7 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Optional;
 
 /** The flags that choose a point of a continuous backup. */
@@ -22,15 +23,24 @@ public final class PointFlags {
     private PointFlags() {}
 
     public static RestorePoint point(Values line, BackupPlace place, Clock clock) throws InterruptedException {
-        if (line.given(AT) && line.given(REVISION)) {
+        requireOne(line.get(AT), line.get(REVISION));
+        return point(place, line.get(AT).map(typed -> typed.instant(clock)), line.get(REVISION));
+    }
+
+    /** With neither {@code time} nor {@code revision}, the latest point. */
+    public static RestorePoint point(BackupPlace place, Optional<Instant> time, Optional<Long> revision)
+            throws InterruptedException {
+        if (time.isPresent()) {
+            return place.at(time.get());
+        }
+        return revision.isPresent() ? place.atRevision(revision.get()) : place.latest();
+    }
+
+    /** @throws OperatorException if both are given */
+    public static void requireOne(Optional<PointInTime> time, Optional<Long> revision) {
+        if (time.isPresent() && revision.isPresent()) {
             throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "--at and --rev exclude each other", "use one of them");
         }
-        Optional<PointInTime> time = line.get(AT);
-        if (time.isPresent()) {
-            return place.at(time.get().instant(clock));
-        }
-        Optional<Long> revision = line.get(REVISION);
-        return revision.isPresent() ? place.atRevision(revision.get()) : place.latest();
     }
 
     /** @throws OperatorException if one is given, although {@code word} is not the place of a continuous backup */

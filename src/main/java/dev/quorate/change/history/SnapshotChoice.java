@@ -6,7 +6,7 @@ import dev.quorate.base.time.DurationText;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.change.backup.BackupPlace;
 import dev.quorate.change.backup.ContinuousBackups;
-import dev.quorate.change.backup.RestorePoint;
+import dev.quorate.change.backup.PointFlags;
 import dev.quorate.change.snapshot.KeptSnapshot;
 import dev.quorate.change.snapshot.SnapshotManifest;
 import dev.quorate.change.snapshot.SnapshotStorage;
@@ -33,9 +33,7 @@ public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Cloc
      */
     public SnapshotPast of(String word, Optional<PointInTime> at, Optional<Long> revision, Consumer<String> notes)
             throws InterruptedException {
-        if (at.isPresent() && revision.isPresent()) {
-            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "--at and --rev exclude each other", "use one of them");
-        }
+        PointFlags.requireOne(at, revision);
         Optional<Instant> time = at.map(typed -> typed.instant(clock));
         if (backups.isPlace(word)) {
             BackupPlace place = backups.open(word);
@@ -57,11 +55,7 @@ public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Cloc
             BackupPlace place, Optional<Instant> time, Optional<Long> revision, Consumer<String> notes)
             throws InterruptedException {
         try {
-            if (time.isPresent()) {
-                return SnapshotPast.of(place, place.at(time.get()), notes);
-            }
-            RestorePoint point = revision.isPresent() ? place.atRevision(revision.get()) : place.latest();
-            return SnapshotPast.of(place, point, notes);
+            return SnapshotPast.of(place, PointFlags.point(place, time, revision), notes);
         } catch (RuntimeException | InterruptedException e) {
             place.close();
             throw e;

@@ -96,13 +96,14 @@ record MemberAdvice(ClusterEvidence evidence) {
     /** Older releases refuse to add a member while a voter is down, so none could be replaced. */
     private Advice removeFirst(MemberEvidence member) {
         boolean mayStart = member.lacksLog() || evidence.conditionOf(member) == MemberCondition.HOST_SILENT;
+        String condition = mayStart ? "only if it cannot be started again: " : "";
+        return removeForNow(member.name(), condition + "etcd adds no member while " + member.name() + " is down");
+    }
+
+    private Advice removeForNow(String member, String why) {
         return new Advice(
-                "member remove " + Quoting.of(member.name()) + evidence.context(),
-                "%setcd adds no member while %s is down; its files stay, and it joins again later; %s"
-                        .formatted(
-                                mayStart ? "only if it cannot be started again: " : "",
-                                member.name(),
-                                Advice.NOTHING_LOST));
+                "member remove " + Quoting.of(member) + evidence.context(),
+                why + "; its files stay, and it joins again later; " + Advice.NOTHING_LOST);
     }
 
     /** Advice to start the stopped members. It says so if {@code cluster up} will fail for others. */
@@ -174,10 +175,7 @@ record MemberAdvice(ClusterEvidence evidence) {
     List<Advice> rebuildAll(List<String> outvoted) {
         Stream<Advice> removals = outvoted.stream()
                 .skip(1)
-                .map(name -> new Advice(
-                        "member remove " + Quoting.of(name) + evidence.context(),
-                        "no member can be rebuilt while the data of %s differs too; its files stay, and it joins again later; %s"
-                                .formatted(name, Advice.NOTHING_LOST)));
+                .map(name -> removeForNow(name, "no member can be rebuilt while the data of " + name + " differs too"));
         return Stream.concat(removals, outvoted.stream().map(this::rebuild)).toList();
     }
 
