@@ -47,7 +47,7 @@ record ClockTime(String day, LocalTime time, Optional<ZoneId> zone) {
             var _ = parsed.date(LocalDateTime.of(LocalDate.EPOCH, LocalTime.MAX));
             return parsed;
         } catch (DateTimeException e) {
-            throw new DateTimeException("there is no such day or time of day", e);
+            throw new DateTimeException("invalid date or time", e);
         }
     }
 

@@ -23,7 +23,7 @@ public record StartGuard(Node node) {
     private static final String NEW = "((initial-cluster-state[:=] ?|INITIAL_CLUSTER_STATE=)\"?)new";
 
     private static final String CHECK =
-            "ls \"$0\" | grep -q '[.]wal$' || { echo \"not started: there is no write-ahead log in $0; to start empty, delete $1 and run systemctl daemon-reload\" >&2; exit 1; }";
+            "ls \"$0\" | grep -q '[.]wal$' || { echo \"not started: there is no write-ahead log in $0; to start without data, delete $1 and run systemctl daemon-reload\" >&2; exit 1; }";
 
     /**
      * What is on the host.

@@ -56,9 +56,9 @@ class PointInTimeTest {
             -2h        | write '2h ago'
             10:42 CST  | CST is not a zone
             10:42 CET  | CET is not a zone
-            25:00      | no such day or time
-            13:00 pm   | no such day or time
-            2026-02-30 | no such day or time
+            25:00      | invalid date or time
+            13:00 pm   | invalid date or time
+            2026-02-30 | invalid date or time
             1042       | not a time such as
             01/02/2026 | not a time such as
             long ago   | not a time such as
