@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Checks a condition repeatedly until it holds or time is up.
  *
- * @param limit the maximum time to wait, not counting the time that the checks take
+ * @param limit the maximum time to wait, with the time that the checks take: each may run into a timeout
  * @param interval the time between two checks
  */
 public record Polling(Sleeper pause, Duration limit, Duration interval) {
@@ -16,16 +16,19 @@ public record Polling(Sleeper pause, Duration limit, Duration interval) {
         boolean holds() throws InterruptedException;
     }
 
-    /** Whether {@code condition} held before time was up. It is checked at least once. */
+    /** Whether {@code condition} held before time was up. The last check begins when it is up. */
     public boolean until(Condition condition) throws InterruptedException {
         Duration waited = Duration.ZERO;
-        while (!condition.holds()) {
+        while (true) {
+            long begun = pause.nanoTime();
+            if (condition.holds()) {
+                return true;
+            }
             if (waited.compareTo(limit) >= 0) {
                 return false;
             }
+            waited = waited.plusNanos(pause.nanoTime() - begun).plus(interval);
             pause.sleep(interval);
-            waited = waited.plus(interval);
         }
-        return true;
     }
 }

@@ -8,8 +8,23 @@ public interface Sleeper {
 
     void sleep(Duration duration) throws InterruptedException;
 
+    /** Like {@link System#nanoTime}. In tests, no time passes between two sleeps. */
+    default long nanoTime() {
+        return 0;
+    }
+
     /** The implementation that really waits. */
     static Sleeper real() {
-        return Thread::sleep;
+        return new Sleeper() {
+            @Override
+            public void sleep(Duration duration) throws InterruptedException {
+                Thread.sleep(duration);
+            }
+
+            @Override
+            public long nanoTime() {
+                return System.nanoTime();
+            }
+        };
     }
 }

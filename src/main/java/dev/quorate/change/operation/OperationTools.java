@@ -23,7 +23,8 @@ import java.util.Locale;
 public record OperationTools(
         Host here, EtcdBinaries binaries, EtcdClientFactory clients, WorkingClock working, Sleeper pause) {
 
-    private static final Duration TO_BECOME_HEALTHY = Duration.ofSeconds(60);
+    /** As long as systemd waits for a start. */
+    private static final Duration TO_BECOME_HEALTHY = Duration.ofSeconds(90);
 
     /** How long a new member may take to catch up: it first receives a copy of all data. */
     public static final Duration TO_CATCH_UP = Duration.ofMinutes(10);

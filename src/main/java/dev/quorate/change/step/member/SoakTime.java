@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -51,12 +52,14 @@ record SoakTime(RunningCluster cluster, EtcdClient client, int voters) {
 
         @Override
         public boolean holds() throws InterruptedException {
+            Sleeper pause = cluster.patience().pause();
+            long begun = pause.nanoTime();
             Optional<Long> now = leader();
             boolean same = now.isPresent() && now.equals(leader);
             if (!same && now.isPresent() && leader.isPresent()) {
                 complaint = "the leader changed";
             }
-            quiet = same ? quiet.plus(interval) : Duration.ZERO;
+            quiet = same ? quiet.plus(interval).plusNanos(pause.nanoTime() - begun) : Duration.ZERO;
             leader = now.or(() -> leader);
             return quiet.compareTo(time) >= 0;
         }
