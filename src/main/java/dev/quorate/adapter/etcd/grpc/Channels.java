@@ -28,6 +28,10 @@ final class Channels implements AutoCloseable {
     private final Map<Endpoint, EndpointChannel> channels = new LinkedHashMap<>();
     private final Set<Endpoint> withoutStreams = ConcurrentHashMap.newKeySet();
     private final Set<Endpoint> suspects = ConcurrentHashMap.newKeySet();
+
+    /** Checking endpoints takes longer than the rest of a call. */
+    private final Map<List<Endpoint>, List<Endpoint>> usableOf = new ConcurrentHashMap<>();
+
     private volatile @Nullable Endpoint lastGood;
     private boolean closed;
 
@@ -47,7 +51,7 @@ final class Channels implements AutoCloseable {
      * @throws OperatorException saying why each endpoint cannot be reached
      */
     ReadyChannel connect(List<Endpoint> endpoints, Collection<Endpoint> avoided) throws InterruptedException {
-        List<Endpoint> usable = usable(endpoints);
+        List<Endpoint> usable = usableOf.computeIfAbsent(List.copyOf(endpoints), this::usable);
         List<EndpointChannel> candidates = inOrder(usable, avoided);
         if (candidates.isEmpty()) {
             throw OperatorException.of(
