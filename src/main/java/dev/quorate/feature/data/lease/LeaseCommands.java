@@ -94,7 +94,7 @@ public final class LeaseCommands implements CommandGroup {
             return;
         }
         leases().keepAlive(id, renewed -> KeptAliveView.printed(renewed, line));
-        if (line.format() == OutputFormat.SIMPLE) {
+        if (line.format() == OutputFormat.SIMPLE || line.format() == OutputFormat.AUTO) {
             line.print(new ExpiredView(id));
         }
     }
