@@ -1,5 +1,8 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
@@ -9,6 +12,7 @@ import dev.quorate.change.identity.LeftOutMember;
 import dev.quorate.change.identity.RecordCopies;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
+import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.format.datadir.DataDirectory;
@@ -32,6 +36,7 @@ public final class FenceMember implements Step {
 
     private final LeftOutMember member;
     private final Node node;
+    private final Supplier<RunningCluster> etcd;
     private final Supplier<Optional<ClusterRecord>> record;
     private volatile boolean reached;
 
@@ -43,6 +48,7 @@ public final class FenceMember implements Step {
                 .orElseGet(() -> NodeSpec.of(member.name(), member.address()));
         this.member = member;
         this.node = cluster.layout(host, MemberSettings.State.NEW).node();
+        this.etcd = cluster::etcd;
         this.record = record;
     }
 
@@ -97,7 +103,7 @@ public final class FenceMember implements Step {
             boolean fenced = node.status().inactive()
                     && !startsAtBoot()
                     && RecordCopies.on(node).filter(this::names).isPresent();
-            StepState state = fenced ? StepState.done("fenced") : unfenced();
+            StepState state = fenced ? stopped() : unfenced();
             reached = true;
             return state;
         } catch (OperatorException e) {
@@ -109,6 +115,38 @@ public final class FenceMember implements Step {
                     List.of("it is not fenced; if its host comes back, run 'recover fence': "
                             + e.failure().what()));
         }
+    }
+
+    /** Stopping the service does not end an etcd that somebody has started by hand. */
+    private StepState stopped() {
+        return answersWithOldData()
+                ? StepState.blocked(
+                        "%s still answers at %s for the old cluster, although its service is stopped"
+                                .formatted(member.name(), member.endpoint()),
+                        "end the etcd process on its host, then run 'recover fence'")
+                : StepState.done("fenced");
+    }
+
+    private boolean answersWithOldData() {
+        Endpoint endpoint = new Endpoint(member.endpoint());
+        try (EtcdClient client = etcd.get().connect()) {
+            if (!client.listens(endpoint)) {
+                return false;
+            }
+            ResponseHeader sender = client.at(endpoint).membership().list(false).header();
+            return isOld(sender.clusterId(), sender.memberId());
+        } catch (OperatorException e) {
+            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                throw e;
+            }
+            return false; // such as a proxy, which accepts connections without a member behind it
+        }
+    }
+
+    private boolean isOld(long clusterId, long memberId) {
+        return record.get()
+                .filter(known -> known.retires(member.name(), clusterId, memberId))
+                .isPresent();
     }
 
     private boolean names(ClusterRecord found) {
@@ -128,9 +166,7 @@ public final class FenceMember implements Step {
     public Optional<DataDirectory> oldData() throws InterruptedException {
         return node.readData()
                 .filter(data -> member.clusterId() != 0 || isCalledSo(data))
-                .filter(data -> record.get()
-                        .filter(known -> known.retires(member.name(), data.clusterId(), data.memberId()))
-                        .isPresent());
+                .filter(data -> isOld(data.clusterId(), data.memberId()));
     }
 
     private boolean isCalledSo(DataDirectory data) {
