@@ -60,6 +60,11 @@ public interface EtcdClient extends AutoCloseable {
         return false;
     }
 
+    /** Whether a recovery has left out the member that has sent {@code header} from {@code endpoint}. */
+    default boolean isRetired(Endpoint endpoint, ResponseHeader header) {
+        return false;
+    }
+
     /** Where results are kept that need not be asked for again; empty unless this is the client of a dry run. */
     default Optional<Observations> observations() {
         return Optional.empty();

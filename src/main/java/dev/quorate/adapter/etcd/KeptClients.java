@@ -112,6 +112,11 @@ public final class KeptClients implements EtcdClientFactory, AutoCloseable {
             return client.unready(endpoint, patience);
         }
 
+        @Override
+        public boolean isRetired(Endpoint endpoint, ResponseHeader header) {
+            return client.isRetired(endpoint, header);
+        }
+
         /** Does nothing: the factory closes the client. */
         @Override
         public void close() {}

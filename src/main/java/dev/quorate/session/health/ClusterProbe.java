@@ -113,7 +113,22 @@ public final class ClusterProbe {
         if (members.isEmpty()) {
             return new ProbeResult.Nothing(inOrder(lists));
         }
-        return look(members.get());
+        ClusterState state = look(members.get());
+        boolean old = !state.strangers().isEmpty()
+                && client.isRetired(lists.getLast().endpoint(), members.get().header());
+        return old ? recovered(state) : state;
+    }
+
+    /** In a split, the recovered cluster is the one to report, whichever has answered first. */
+    private ClusterState recovered(ClusterState old) throws InterruptedException {
+        Optional<MemberList> members = EndpointQuery.untilFirst(old.strangers(), time.silent(), this::list)
+                .getLast()
+                .value();
+        return members.isPresent() ? new ClusterProbe(client, time).look(members.get()) : old;
+    }
+
+    private MemberList list(Endpoint endpoint) {
+        return client.at(endpoint).membership().list(false);
     }
 
     /** The replies in the order of the session's endpoints, whichever failed first. */
@@ -130,16 +145,15 @@ public final class ClusterProbe {
      * before the whole time is over, so endpoints on an overloaded machine are asked again.
      */
     private List<Reply<MemberList>> lists() throws InterruptedException {
-        Function<Endpoint, MemberList> call =
-                endpoint -> client.at(endpoint).membership().list(false);
-        List<Reply<MemberList>> lists = EndpointQuery.untilFirst(client.endpoints(), left(time.silent()), call);
+        List<Reply<MemberList>> lists = EndpointQuery.untilFirst(client.endpoints(), left(time.silent()), this::list);
         while (!lists.isEmpty() && lists.getLast().value().isEmpty()) {
             List<Endpoint> slow = EndpointQuery.slowButListening(client, lists);
             Duration waited = spent();
             if (slow.isEmpty() || left(time.whole()).isZero()) {
                 return lists;
             }
-            lists = EndpointQuery.updated(lists, waited, EndpointQuery.untilFirst(slow, left(time.whole()), call));
+            lists = EndpointQuery.updated(
+                    lists, waited, EndpointQuery.untilFirst(slow, left(time.whole()), this::list));
         }
         return lists;
     }

@@ -1,6 +1,7 @@
 package dev.quorate.adapter.etcd.grpc;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import java.util.Collection;
 
 /** Chooses the endpoint for a call. */
@@ -13,6 +14,11 @@ interface EndpointChoice {
 
     /** Whether some endpoints may belong to a cluster that a recovery has replaced. */
     default boolean expectsTwoClusters() {
+        return false;
+    }
+
+    /** Whether the member that has sent {@code header} from {@code endpoint} belongs to such a cluster. */
+    default boolean isRetired(Endpoint endpoint, ResponseHeader header) {
         return false;
     }
 

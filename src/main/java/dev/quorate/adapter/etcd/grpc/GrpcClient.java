@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.adapter.etcd.Leases;
 import dev.quorate.adapter.etcd.Maintenance;
 import dev.quorate.adapter.etcd.Membership;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.etcd.Watches;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -20,6 +21,7 @@ final class GrpcClient implements EtcdClient {
     private final List<Endpoint> endpoints;
     private final Channels channels;
     private final Calls calls;
+    private final EndpointChoice choice;
     private final boolean root;
 
     GrpcClient(EtcdSettings settings, EndpointChoice choice) {
@@ -31,6 +33,7 @@ final class GrpcClient implements EtcdClient {
                 new TokenAuthentication(settings.credentials(), choice::expectsTwoClusters),
                 settings,
                 choice);
+        this.choice = choice;
         root = true;
     }
 
@@ -38,6 +41,7 @@ final class GrpcClient implements EtcdClient {
         endpoints = List.of(endpoint);
         channels = parent.channels;
         calls = parent.calls.at(endpoint);
+        choice = parent.choice;
         root = false;
     }
 
@@ -99,6 +103,11 @@ final class GrpcClient implements EtcdClient {
     @Override
     public Optional<String> unready(Endpoint endpoint, Duration patience) {
         return channels.unready(endpoint, patience);
+    }
+
+    @Override
+    public boolean isRetired(Endpoint endpoint, ResponseHeader header) {
+        return choice.isRetired(endpoint, header);
     }
 
     @Override

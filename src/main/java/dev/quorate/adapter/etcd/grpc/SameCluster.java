@@ -157,6 +157,11 @@ final class SameCluster implements EndpointChoice {
     }
 
     @Override
+    public boolean isRetired(Endpoint endpoint, ResponseHeader header) {
+        return retired.refusal(endpoint, header).isPresent();
+    }
+
+    @Override
     public void answered(Endpoint endpoint, Object answer) {
         ResponseHeader header = switch (answer) {
             case io.etcd.jetcd.api.RangeResponse range -> Responses.header(range.getHeader());

@@ -14,6 +14,7 @@ import dev.quorate.change.home.JoinedMembers;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.IndependentClient;
 import dev.quorate.testing.etcd.Shell;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,6 +55,7 @@ class OldMajorityIT {
                 assertThat(result.status()).as(command).isEqualTo(1);
             }
             assertThat(run("recover").output()).contains("etcd1, serves", "etcd2, data of another cluster");
+            assertStatusShowsTheRescuedCluster(cluster);
             assertSessionsUseOnlyTheRescuedCluster(cluster);
             assertAnotherOperatorLearnsOfTheRecovery(cluster);
             follow("do: (recover fence.*)", "$1 --yes");
@@ -105,6 +107,50 @@ class OldMajorityIT {
             assertThat(result.output()).contains("OK", "rescued", "different clusters");
             assertThat(run("recover --user root:pw").output()).contains("do: recover fence");
         }
+    }
+
+    @Tag("long")
+    @Test
+    void fencingFailsWhileAMemberRunsOutsideItsService() throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(home, 3)) {
+            cluster.up();
+            run("cluster up lab --yes");
+            for (String member : List.of("etcd1", "etcd2", "etcd3")) {
+                cluster.host(member).services().kill("etcd");
+            }
+            run("recover force-new-cluster --without etcd2 --without etcd3 --yes");
+            List<Process> byHand = List.of(startByHand(cluster, "etcd2"), startByHand(cluster, "etcd3"));
+            try {
+                await().atMost(Duration.ofSeconds(60))
+                        .until(() -> run("status").output().contains("different clusters"));
+
+                Program.Result fence = run("recover fence --yes");
+
+                assertThat(fence.status()).isEqualTo(1);
+                assertThat(fence.output() + fence.error()).contains("etcd2 still answers");
+            } finally {
+                byHand.forEach(process -> process.destroyForcibly().onExit().join());
+            }
+            assertThat(run("recover fence --yes").status()).isZero();
+        }
+    }
+
+    private static Process startByHand(LocalCluster cluster, String member) throws IOException {
+        return new ProcessBuilder(
+                        "sh", cluster.host(member).root().resolve("start").toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
+    /** The old cluster answers first. */
+    private void assertStatusShowsTheRescuedCluster(LocalCluster cluster) throws Exception {
+        cluster.host("etcd1").services().pause("etcd");
+        Program.Running status = new Program(home).start("status");
+        Thread.sleep(500);
+        cluster.host("etcd1").services().resume("etcd");
+
+        assertThat(status.result().output()).contains("etcd1, ").doesNotContain("etcd2, ");
     }
 
     private void assertSessionsUseOnlyTheRescuedCluster(LocalCluster cluster) throws Exception {
