@@ -38,7 +38,7 @@ public final class DownloadedSnapshot {
             VerifiedSnapshot snapshot = VerifiedSnapshot.of(part);
             check.accept(snapshot);
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-            return snapshot;
+            return snapshot.movedTo(file);
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(file, e);
         }

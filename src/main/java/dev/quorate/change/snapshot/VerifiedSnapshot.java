@@ -55,6 +55,10 @@ public record VerifiedSnapshot(
         return of(snapshot, snapshot.isDatabaseCopy() ? snapshot.sha256() : snapshot.checkedDigest());
     }
 
+    VerifiedSnapshot movedTo(Path moved) {
+        return new VerifiedSnapshot(moved, sha256, saved, revision, lastIndex, size, version, authentication, prefixes);
+    }
+
     private static VerifiedSnapshot of(SnapshotFile snapshot, String sha256) {
         Path file = snapshot.path();
         SnapshotContents contents = SnapshotContents.of(snapshot);

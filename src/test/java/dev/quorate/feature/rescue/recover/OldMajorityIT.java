@@ -36,14 +36,15 @@ class OldMajorityIT {
     void allCommandsNameTheSplitAndTheAdviceKeepsTheRescuedCluster() throws Exception {
         try (LocalCluster cluster = LocalCluster.of(home, 3)) {
             cluster.up();
-            run("cluster up lab --yes; put kept 1");
+            run("cluster up lab --yes; put kept 1; put /registry/masterleases/192.0.2.1 1");
             Shell.run(home, List.of("cp", "-a", "clusters/lab/journal", "journal-before"));
             for (String member : List.of("etcd1", "etcd2", "etcd3")) {
                 cluster.host(member).services().kill("etcd");
             }
             assertThat(run("recover force-new-cluster --without etcd2 --without etcd3 --yes; put rescued 1")
                             .error())
-                    .anyMatch(line -> line.contains("they form the old cluster again"));
+                    .anyMatch(line -> line.contains("they form the old cluster again"))
+                    .anyMatch(line -> line.contains("restart the API server at 192.0.2.1"));
             cluster.host("etcd2").services().start("etcd");
             cluster.host("etcd3").services().start("etcd");
             await().atMost(Duration.ofSeconds(60))
