@@ -83,7 +83,10 @@ public record Diagnosis(ClusterCondition condition, Severity severity, List<Stri
             return List.of();
         }
         if (condition == ClusterCondition.PARTLY_HIDDEN) {
-            return List.of(new Advice("", "to check the other members, name endpoints that can be reached from here"));
+            return List.of(
+                    new Advice(
+                            "",
+                            "wait if a member has just started; else, to check the other members, name endpoints that can be reached from here"));
         }
         return List.of(condition == ClusterCondition.NO_SPACE ? QuotaUse.makeRoom(flags) : closerCheck(flags));
     }
