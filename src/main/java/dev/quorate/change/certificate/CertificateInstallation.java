@@ -100,7 +100,7 @@ public final class CertificateInstallation {
 
     /** Starts members that are down, possibly because their certificates expired. */
     public Stage start() {
-        return Stage.oneByOne(distributions.keySet(), layout -> new StartMember(layout.node(), cluster.etcd()));
+        return Stage.eachInTurn(distributions.keySet(), layout -> new StartMember(layout.node(), cluster.etcd()));
     }
 
     public Stage restart(RestartRules rules) {

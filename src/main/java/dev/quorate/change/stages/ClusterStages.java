@@ -221,10 +221,11 @@ public final class ClusterStages {
     /**
      * Starts members one after another, without waiting until each is ready. A member of a new cluster asks every other
      * member whether the cluster already exists. A member that is not listening yet refuses at once; one that listens
-     * but does not serve yet costs a second (etcd's {@code isMemberBootstrapped}).
+     * but does not serve yet costs a second (etcd's {@code isMemberBootstrapped}). If one ends at once, the others may still
+     * have a quorum.
      */
     public Stage startMembers() {
-        return Stage.oneByOne(
+        return Stage.eachInTurn(
                 staying(), member -> new StartMember(member.layout().node(), cluster.etcd()));
     }
 

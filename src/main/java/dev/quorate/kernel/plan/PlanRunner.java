@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -155,11 +156,13 @@ public final class PlanRunner {
         List<StepRun> runs = stage.steps().stream()
                 .map(step -> new StepRun(step, listener, clock))
                 .toList();
-        List<StepRun> inOrder = stage.order() == Stage.Order.ONE_BY_ONE ? inTurn(runs) : runs;
+        List<StepRun> inOrder = stage.order() == Stage.Order.PARALLEL ? runs : inTurn(runs);
         stage.question().ifPresent(question -> stopAt(question, inOrder, work.operator()));
         return switch (stage.order()) {
             case PARALLEL -> parallel.all(inOrder, work.on());
-            case ONE_BY_ONE -> oneByOne(inOrder, work);
+            case ONE_BY_ONE -> oneByOne(inOrder, work, _ -> work.stops());
+            case EACH_IN_TURN ->
+                oneByOne(inOrder, work, failure -> failure.failure().exitCode() == ExitCode.INTERRUPTED);
         };
     }
 
@@ -193,12 +196,13 @@ public final class PlanRunner {
                 .toList();
     }
 
-    private static List<StepOutcome> oneByOne(List<StepRun> runs, Work work) throws InterruptedException {
+    private static List<StepOutcome> oneByOne(List<StepRun> runs, Work work, Predicate<OperatorException> ends)
+            throws InterruptedException {
         List<StepOutcome> outcomes = new ArrayList<>();
         for (StepRun run : runs) {
             StepOutcome outcome = work.on().on(run);
             outcomes.add(outcome);
-            if (outcome.failure().isPresent() && work.stops()) {
+            if (outcome.failure().filter(ends).isPresent()) {
                 break;
             }
         }

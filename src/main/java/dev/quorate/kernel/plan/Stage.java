@@ -28,7 +28,9 @@ public record Stage(
         /** In parallel. If one fails, the others still run. */
         PARALLEL,
         /** One after another, in the order of their turns. If one fails, the rest do not run. */
-        ONE_BY_ONE
+        ONE_BY_ONE,
+        /** One after another, in the order of their turns. If one fails, the rest still run. */
+        EACH_IN_TURN
     }
 
     /**
@@ -104,6 +106,11 @@ public record Stage(
     /** The steps that {@code stepFor} returns for {@code targets}, run one after another. */
     public static <T> Stage oneByOne(Collection<T> targets, Function<? super T, ? extends Step> stepFor) {
         return of(Order.ONE_BY_ONE, targets, stepFor);
+    }
+
+    /** Like {@link #oneByOne}, but a step that fails does not keep the later ones from running. */
+    public static <T> Stage eachInTurn(Collection<T> targets, Function<? super T, ? extends Step> stepFor) {
+        return of(Order.EACH_IN_TURN, targets, stepFor);
     }
 
     private static <T> Stage of(Order order, Collection<T> targets, Function<? super T, ? extends Step> stepFor) {

@@ -109,6 +109,15 @@ class PlanRunnerTest {
     }
 
     @Test
+    void takesEachTargetInTurnAlthoughOneFails() {
+        Stage stage = Stage.eachInTurn(
+                List.of(step("a", StepState.blocked("glued", "call")), step("b", StepState.done())), step -> step);
+
+        assertThat(failure(plan(stage)).what()).contains("a: glued");
+        assertThat(events).containsExactly("look a", "look b");
+    }
+
+    @Test
     void whatAStepLeavesToTheOperatorIsADifferenceAndAMereWarningIsNone() {
         PlanReport warned =
                 runner.preview(plan(Stage.of(step("a", StepState.done("", List.of("it is late"))))), PlanListener.NONE);
