@@ -224,6 +224,7 @@ class SandboxIT {
     /** Whatever stage it was killed after, the next run continues; in the end all is well and nothing runs twice. */
     @Tag("long")
     @Test
+    @Timeout(600)
     void convergesWhateverStageItsConsoleIsKilledAfter() throws Exception {
         int kills = 0;
         while (SandboxVictim.diesAfterItsFirstStage(home)) {
