@@ -112,7 +112,7 @@ final class Journals {
 
     /** Follows the journals until interrupted, or until every host has failed. */
     void follow(Request request, int width) throws InterruptedException {
-        JournalMerger merging = new JournalMerger(entries -> line.print(new LogsView(entries, nameWidth())));
+        JournalMerger merging = new JournalMerger(entries -> line.print(new LogsView(entries, nameWidth(), true)));
         int all = Math.max(width, hosts.size());
         List<CommandAnswer<Integer>> answers = merging.during(() -> CommandAnswer.ofAll(
                 hosts, all, host -> new JournalFollower(connections.host(host), request, merging, line::note).run()));
@@ -121,7 +121,7 @@ final class Journals {
 
     /** The entries without explanations. */
     View plain(List<LogEntry> entries) {
-        return new LogsView(entries, nameWidth());
+        return new LogsView(entries, nameWidth(), false);
     }
 
     private int nameWidth() {

@@ -11,8 +11,9 @@ import java.util.List;
  * Entries of several journals, sorted by time.
  *
  * @param width the length of the longest host name
+ * @param live whether the journals are followed
  */
-record LogsView(List<LogEntry> entries, int width) implements View {
+record LogsView(List<LogEntry> entries, int width, boolean live) implements View {
 
     private static final int MILLISECONDS = "2026-11-20T13:46:57.123".length();
 
