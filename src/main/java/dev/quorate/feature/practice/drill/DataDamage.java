@@ -6,6 +6,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.member.AwaitHealthy;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.nodeconfig.Setting;
@@ -49,9 +50,24 @@ enum DataDamage implements Disaster {
                         drill.onVictims(member -> StopMember.regardlessOfQuorum(member.node())),
                         damage,
                         drill.startVictims(),
-                        drill.awaitHealthy());
+                        Stage.of(DrillStep.once(
+                                AwaitHealthy.TITLE,
+                                drill.name(),
+                                "or until etcd finds the damage",
+                                () -> await(drill))));
             case LOG -> List.of(drill.crashVictims(), damage);
         };
+    }
+
+    /** With etcd's initial check for corruption, which kubeadm turns on, the member ends instead. */
+    private static void await(DrillContext drill) throws InterruptedException {
+        try {
+            DrillStep.run(drill.cluster().awaitHealthy());
+        } catch (OperatorException e) {
+            if (!e.failure().what().contains("found data inconsistency with peers")) {
+                throw e;
+            }
+        }
     }
 
     /** All members are searched: a repair from the wrong member copies the damage. */

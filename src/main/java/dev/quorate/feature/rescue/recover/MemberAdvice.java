@@ -18,6 +18,8 @@ record MemberAdvice(ClusterEvidence evidence) {
     /** How {@link KnownLogLine#remedy} says that the member has to be replaced. */
     private static final String REPLACE = "member replace NAME";
 
+    private static final String REBUILD = "recover member NAME";
+
     Advice of(MemberEvidence member, MemberCondition condition) {
         String name = member.name();
         return switch (condition) {
@@ -151,9 +153,11 @@ record MemberAdvice(ClusterEvidence evidence) {
 
     /** The other remedies are sentences. The cause is among the reasons already. */
     private Advice known(String member, KnownLogLine line) {
-        return line.remedy().equals(REPLACE)
-                ? new Advice(replace(member), line.cause() + "; " + COPIED)
-                : new Advice("", line.remedy().replace(REPLACE, replace(member)));
+        return switch (line.remedy()) {
+            case REPLACE -> new Advice(replace(member), line.cause() + "; " + COPIED);
+            case REBUILD -> rebuild(member);
+            default -> new Advice("", line.remedy().replace(REPLACE, replace(member)));
+        };
     }
 
     String up() {

@@ -85,6 +85,8 @@ class AssessorTest {
                         .ended("tocommit(11) is out of range [lastIndex(10)]. Was the raft log corrupted?"),
                 ClusterCondition.DEGRADED,
                 "member replace etcd3 prod");
+        var differs = new BrokenCluster().serving().serving().ended("dcf8 found data inconsistency with peers");
+        expect(differs, ClusterCondition.DEGRADED, "recover member etcd3 prod");
     }
 
     @Test
