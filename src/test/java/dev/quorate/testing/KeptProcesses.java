@@ -26,7 +26,7 @@ public final class KeptProcesses implements AutoCloseable {
                 "XDG_RUNTIME_DIR",
                 runtime.toString(),
                 "QUORATE_JAVA_OPTIONS",
-                "-Xlog:gc:file=" + starts + "/%p");
+                "-Xlog:gc:file=" + starts + "/%p::filecount=0");
     }
 
     /** How many JVMs have been started, kept or not. */
