@@ -12,7 +12,7 @@ import java.util.List;
 record RecoveredSpace(List<MemberSpace> before, List<MemberSpace> after) {
 
     /** If the current values take at least this percentage of the quota, the database will soon be full again. */
-    private static final double MUCH = 60;
+    private static final double MUCH = 50;
 
     String text() {
         MemberSpace now = largest(after);

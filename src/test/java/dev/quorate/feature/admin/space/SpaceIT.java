@@ -154,12 +154,12 @@ class SpaceIT {
 
     /** With small values: large ones leave so many free pages that the database can be full when keys take half of it. */
     private void fillWithKeys(EtcdCluster etcd) {
-        fill(etcd, number -> "/k" + number, 100_000);
+        fill(etcd, number -> "/k" + number, 20_000);
     }
 
     private void fill(EtcdCluster etcd, IntFunction<String> key, int size) {
         String value = "x".repeat(size);
-        for (int i = 0; i < 80; i++) {
+        for (int i = 0; i < 32_000_000 / size; i++) {
             Result put = run(etcd, "put", key.apply(i), value);
             if (put.status() != 0) {
                 assertThat(put.error().getFirst()).contains("database space exceeded");
