@@ -12,7 +12,7 @@ public final class LogReason {
     /** A configuration that etcd refuses is only a warning; systemd names the step at which it could not run the program. */
     private static final Pattern ERROR = Pattern.compile("\"error\":\"|: Failed at step |: Control process exited");
 
-    private static final Pattern FIELD = Pattern.compile("\"(msg|error)\":\"((?:[^\"\\\\]|\\\\.)*)\"");
+    private static final Pattern FIELD = Pattern.compile("\"(msg|error)\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
     private static final int LAST_LINES = 50;
 

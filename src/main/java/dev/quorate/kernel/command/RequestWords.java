@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
  */
 public final class RequestWords {
 
-    private static final Pattern WORD = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|'[^']*'|[^'\"\\s]\\S*[^'\"\\s]?");
+    private static final Pattern WORD = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*'|[^'\"\\s]\\S*[^'\"\\s]?");
 
     /**
      * A shell operator at the beginning of a word. These are refused: etcdctl would take {@code >/dev/null} as the end
      * of a range.
      */
-    private static final Pattern OPERATOR = Pattern.compile("\\d*[<>]+[&|]?|&>+|[|&]{1,2}");
+    private static final Pattern OPERATOR = Pattern.compile("\\d*+[<>]+[&|]?|&>+|[|&]{1,2}");
 
     private RequestWords() {}
 

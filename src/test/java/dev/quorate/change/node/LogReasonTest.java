@@ -19,6 +19,13 @@ class LogReasonTest {
     }
 
     @Test
+    void findsTheMessageOfALineWithAVeryLongError() {
+        String line = "{\"level\":\"fatal\",\"msg\":\"failed\",\"error\":\"" + "x\\n".repeat(30_000) + "\"}";
+
+        assertThat(LogReason.of(List.of(line))).startsWith("failed: x");
+    }
+
+    @Test
     void findsTheCriticalLineOfAnOldLog() {
         List<String> log = List.of("2026-11-20 10:00:00.000000 C | etcdmain: cannot open db", "goodbye");
 

@@ -15,6 +15,12 @@ class RequestWordsTest {
     }
 
     @Test
+    void takesAQuotedValueAsLargeAsEtcdAccepts() {
+        assertThat(RequestWords.split("put a \"" + "x\\n".repeat(700_000) + "\""))
+                .containsExactly("put", "a", "x\n".repeat(700_000));
+    }
+
+    @Test
     void takesQuotesAtTheBeginningOfAWordOnly() {
         assertThat(RequestWords.split("put 'a \"b' \"c 'd\" e\"f \"\""))
                 .containsExactly("put", "a \"b", "c 'd", "e\"f", "");
