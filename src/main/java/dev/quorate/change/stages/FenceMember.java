@@ -119,27 +119,29 @@ public final class FenceMember implements Step {
 
     /** Stopping the service does not end an etcd that somebody has started by hand. */
     private StepState stopped() {
-        return answersWithOldData()
-                ? StepState.blocked(
-                        "%s still answers at %s for the old cluster, although its service is stopped"
-                                .formatted(member.name(), member.endpoint()),
-                        "end the etcd process on its host, then run 'recover fence'")
-                : StepState.done("fenced");
-    }
-
-    private boolean answersWithOldData() {
         Endpoint endpoint = new Endpoint(member.endpoint());
         try (EtcdClient client = etcd.get().connect()) {
-            if (!client.listens(endpoint)) {
-                return false;
-            }
-            ResponseHeader sender = client.at(endpoint).membership().list(false).header();
-            return isOld(sender.clusterId(), sender.memberId());
+            return client.listens(endpoint) ? listening(client.at(endpoint)) : StepState.done("fenced");
+        }
+    }
+
+    /** Silence is only a warning, as a proxy accepts connections without a member behind it. */
+    private StepState listening(EtcdClient client) {
+        try {
+            ResponseHeader sender = client.membership().list(false).header();
+            return isOld(sender.clusterId(), sender.memberId())
+                    ? StepState.blocked(
+                            "%s still answers at %s for the old cluster, although its service is stopped"
+                                    .formatted(member.name(), member.endpoint()),
+                            "end the etcd process on its host, then run 'recover fence'")
+                    : StepState.done("fenced");
         } catch (OperatorException e) {
             if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
                 throw e;
             }
-            return false; // such as a proxy, which accepts connections without a member behind it
+            return StepState.done(
+                    "its service is stopped",
+                    List.of(member.endpoint() + " still accepts connections; if that is an etcd, end its process"));
         }
     }
 

@@ -129,6 +129,15 @@ class OldMajorityIT {
 
                 assertThat(fence.status()).isEqualTo(1);
                 assertThat(fence.output() + fence.error()).contains("etcd2 still answers");
+
+                for (Process process : byHand) {
+                    new ProcessBuilder("kill", "-STOP", Long.toString(process.pid()))
+                            .start()
+                            .waitFor();
+                }
+                Program.Result silent = run("recover fence --yes");
+
+                assertThat(silent.output() + silent.error()).contains("still accepts connections");
             } finally {
                 byHand.forEach(process -> process.destroyForcibly().onExit().join());
             }
