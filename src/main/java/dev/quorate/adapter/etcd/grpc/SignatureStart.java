@@ -1,33 +1,20 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import dev.quorate.adapter.x509.P256Verification;
 import dev.quorate.base.concurrent.Daemons;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * Lets the JDK get ready to verify signatures while the connection is being made. Before it verifies the first one with a
- * P-256 key, it computes a table for 100 ms.
- */
+/** Installs {@link P256Verification} while the connection is being made. A handshake that comes first is verified by the JDK. */
 final class SignatureStart {
 
     private static final AtomicBoolean BEGUN = new AtomicBoolean();
 
     private SignatureStart() {}
 
-    /** Verifies a signature with the key of {@code authority} on another thread, once in a process. */
-    static void begin(X509Certificate authority) {
+    /** Starts that on another thread, once in a process. */
+    static void begin() {
         if (!BEGUN.getAndSet(true)) {
-            Daemons.start("load signatures", () -> verifiesItself(authority));
-        }
-    }
-
-    private static boolean verifiesItself(X509Certificate authority) {
-        try {
-            authority.verify(authority.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException e) {
-            return false;
+            Daemons.start("load signatures", P256Verification::install);
         }
     }
 }

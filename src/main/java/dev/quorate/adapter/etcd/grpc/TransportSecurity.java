@@ -205,9 +205,7 @@ final class TransportSecurity {
     private ServerTrust trusted(Optional<String> host) {
         Optional<Path> bundle = bundle();
         List<X509Certificate> authorities = bundle.map(PemFile::certificates).orElse(List.of());
-        if (tls.caCertificate().isPresent()) {
-            SignatureStart.begin(authorities.getFirst());
-        }
+        SignatureStart.begin();
         try {
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(bundle.isEmpty() ? null : store(authorities));
