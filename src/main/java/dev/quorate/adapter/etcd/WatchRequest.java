@@ -5,7 +5,8 @@ package dev.quorate.adapter.etcd;
  * @param previous whether events include the key and value before the change
  * @param progressNotify whether to report etcd's progress, as answers without events, while nothing changes
  * @param onlyDeletions whether etcd leaves out the events of puts
- * @param littleMemory whether answers of a few megabytes already come in fragments, which take etcd longer
+ * @param background whether to spare memory and processor time: answers of a few megabytes already come in fragments, which
+ *     take etcd longer, and an event may be reported some milliseconds late
  */
 public record WatchRequest(
         KeyRange range,
@@ -13,9 +14,9 @@ public record WatchRequest(
         boolean previous,
         boolean progressNotify,
         boolean onlyDeletions,
-        boolean littleMemory) {
+        boolean background) {
 
-    /** A request for which speed matters more than memory. */
+    /** A request for which speed matters most. */
     public WatchRequest(
             KeyRange range, long startRevision, boolean previous, boolean progressNotify, boolean onlyDeletions) {
         this(range, startRevision, previous, progressNotify, onlyDeletions, false);
@@ -27,10 +28,10 @@ public record WatchRequest(
     }
 
     public WatchRequest withStartRevision(long revision) {
-        return new WatchRequest(range, revision, previous, progressNotify, onlyDeletions, littleMemory);
+        return new WatchRequest(range, revision, previous, progressNotify, onlyDeletions, background);
     }
 
-    public WatchRequest withLittleMemory() {
+    public WatchRequest inBackground() {
         return new WatchRequest(range, startRevision, previous, progressNotify, onlyDeletions, true);
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import com.google.protobuf.MessageLite;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -15,30 +16,32 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** A call with many answers, read one by one. Flow control keeps etcd from sending faster than they are read. */
-final class AnswerStream<Q, A> implements AutoCloseable {
+final class AnswerStream<Q, A extends MessageLite> implements AutoCloseable {
+
+    /** No further answer is requested while so many bytes wait to be read. It is enough that neither side waits for the other. */
+    private static final int MOST_WAITING = 2 << 20;
+
+    /** What an answer takes in memory besides its content. */
+    private static final int OVERHEAD = 256;
 
     private final Endpoint endpoint;
     private final ClientCall<Q, A> call;
     private final LinkedBlockingQueue<Arrival<A>> arrivals = new LinkedBlockingQueue<>();
 
-    /** How many answers are requested at once: each request wakes the thread of the connection. */
-    private final int batch;
+    private long waiting;
+    private boolean paused;
 
-    private int read;
-
-    private AnswerStream(Endpoint endpoint, ClientCall<Q, A> call, int batch) {
-        this.batch = batch;
+    private AnswerStream(Endpoint endpoint, ClientCall<Q, A> call) {
         this.endpoint = endpoint;
         this.call = call;
     }
 
-    /** @param ahead how many answers may be in flight while one is read */
-    static <Q, A> AnswerStream<Q, A> open(
-            Calls.StreamStart start, MethodDescriptor<Q, A> method, CallOptions options, int ahead) {
+    static <Q, A extends MessageLite> AnswerStream<Q, A> open(
+            Calls.StreamStart start, MethodDescriptor<Q, A> method, CallOptions options) {
         ReadyChannel to = start.channel();
         AnswerStream<Q, A> stream =
-                new AnswerStream<>(to.endpoint(), to.channel().newCall(method, options), Math.max(1, ahead / 4));
-        stream.begin(start.headers(), ahead);
+                new AnswerStream<>(to.endpoint(), to.channel().newCall(method, options));
+        stream.begin(start.headers());
         return stream;
     }
 
@@ -86,6 +89,11 @@ final class AnswerStream<Q, A> implements AutoCloseable {
         return arrival == null ? Optional.empty() : unpack(arrival);
     }
 
+    /** Whether {@link #next()} would have to wait. */
+    boolean isDrained() {
+        return arrivals.isEmpty();
+    }
+
     /** Also works after the client was closed, which has already ended the call. */
     @Override
     public void close() {
@@ -96,21 +104,18 @@ final class AnswerStream<Q, A> implements AutoCloseable {
         }
     }
 
-    private void begin(Metadata headers, int ahead) {
+    private void begin(Metadata headers) {
         synchronized (call) {
             call.start(new Listener(), headers);
-            call.request(ahead);
+            call.request(1);
         }
     }
 
     private Optional<A> unpack(Arrival<A> arrival) throws CallFailedException {
         return switch (arrival) {
             case Answer<A> answer -> {
-                synchronized (call) {
-                    read = (read + 1) % batch;
-                    if (read == 0) {
-                        call.request(batch);
-                    }
+                if (resumesWithout(answer.size())) {
+                    call.request(1);
                 }
                 yield Optional.of(answer.message());
             }
@@ -123,9 +128,23 @@ final class AnswerStream<Q, A> implements AutoCloseable {
         };
     }
 
+    private synchronized boolean hasRoomAfter(long size) {
+        waiting += size;
+        paused = waiting >= MOST_WAITING;
+        return !paused;
+    }
+
+    /** Waits until half of the room is free, because the reader's request wakes the thread of the connection. */
+    private synchronized boolean resumesWithout(long size) {
+        waiting -= size;
+        boolean resumes = paused && waiting <= MOST_WAITING / 2;
+        paused &= !resumes;
+        return resumes;
+    }
+
     private sealed interface Arrival<A> {}
 
-    private record Answer<A>(A message) implements Arrival<A> {}
+    private record Answer<A>(A message, long size) implements Arrival<A> {}
 
     private record End<A>(Status status) implements Arrival<A> {}
 
@@ -133,7 +152,12 @@ final class AnswerStream<Q, A> implements AutoCloseable {
 
         @Override
         public void onMessage(A message) {
-            arrivals.add(new Answer<>(message));
+            long size = (long) message.getSerializedSize() + OVERHEAD;
+            boolean room = hasRoomAfter(size);
+            arrivals.add(new Answer<>(message, size));
+            if (room) {
+                call.request(1);
+            }
         }
 
         @Override

@@ -25,13 +25,10 @@ final class RangeStream implements AutoCloseable {
     private static final MethodDescriptor<io.etcd.jetcd.api.RangeRequest, ResponseOp> METHOD =
             KVGrpc.getRangeMethod().toBuilder(
                             ProtoUtils.marshaller(io.etcd.jetcd.api.RangeRequest.getDefaultInstance()),
-                            ProtoUtils.marshaller(ResponseOp.getDefaultInstance()))
+                            new AliasingMarshaller<>(ResponseOp.parser()))
                     .setFullMethodName(MethodDescriptor.generateFullMethodName(KVGrpc.SERVICE_NAME, "RangeStream"))
                     .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
                     .build();
-
-    /** Number of parts in flight, of about 1.5 MiB each. */
-    private static final int AHEAD = 2;
 
     private final AnswerStream<io.etcd.jetcd.api.RangeRequest, ResponseOp> stream;
     private final Channels channels;
@@ -54,7 +51,7 @@ final class RangeStream implements AutoCloseable {
                 return Optional.empty();
             }
             TracedRequests.sent(Rpc.read(METHOD), request);
-            var stream = AnswerStream.open(start, METHOD, CallOptions.DEFAULT, AHEAD);
+            var stream = AnswerStream.open(start, METHOD, CallOptions.DEFAULT);
             stream.send(Requests.range(request));
             stream.finish();
             return Optional.of(new RangeStream(stream, channels, calls.commandTimeout()));

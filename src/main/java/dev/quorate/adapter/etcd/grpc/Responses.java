@@ -2,6 +2,7 @@ package dev.quorate.adapter.etcd.grpc;
 
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.DeleteResponse;
 import dev.quorate.adapter.etcd.KeyValue;
@@ -87,6 +88,19 @@ final class Responses {
                 response.getCompactRevision(),
                 response.getCancelReason(),
                 response.getFragment());
+    }
+
+    /** The events in the order of their revisions. Each is parsed when it is read. */
+    static List<Event> events(WatchAnswer response) {
+        return Lists.transform(response.getEventsList(), Responses::parsedEvent);
+    }
+
+    private static Event parsedEvent(ByteString bytes) {
+        try {
+            return Event.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException _) {
+            throw UnexpectedAnswer.of("a watch with an event that cannot be read");
+        }
     }
 
     static Member member(io.etcd.jetcd.api.Member member) {

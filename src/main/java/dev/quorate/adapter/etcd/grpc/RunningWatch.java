@@ -25,6 +25,10 @@ final class RunningWatch implements Watches.Watch {
 
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long LONGEST_PAUSE_MILLIS = 1000;
+
+    /** A watch in the background waits so long for more events. Waking up for each one costs more than handling it. */
+    private static final long GATHERING_MILLIS = 20;
+
     private static final Rpc<?, ?> RPC = WatchStream.RPC;
 
     private final Calls calls;
@@ -148,6 +152,9 @@ final class RunningWatch implements Watches.Watch {
 
     private boolean step() throws InterruptedException {
         try {
+            if (request.background() && stream.isDrained()) {
+                pause(GATHERING_MILLIS);
+            }
             return tell(stream.next());
         } catch (CallFailedException e) {
             resume(e);
@@ -235,7 +242,7 @@ final class RunningWatch implements Watches.Watch {
                 .setFragment(fragments)
                 .build();
         TracedRequests.withhold(RPC, create);
-        return WatchStream.open(calls, avoided, create, request.littleMemory());
+        return WatchStream.open(calls, avoided, create, request.background());
     }
 
     private boolean isClosed() {

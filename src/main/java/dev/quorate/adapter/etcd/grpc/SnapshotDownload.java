@@ -14,11 +14,9 @@ import java.util.Set;
 /** Downloads one member's database. */
 final class SnapshotDownload {
 
-    private static final Rpc<SnapshotRequest, SnapshotResponse> SNAPSHOT =
-            Rpc.read(MaintenanceGrpc.getSnapshotMethod()).local();
-
-    /** Number of parts in flight, of 32 KiB each: enough that neither side waits for the other. */
-    private static final int AHEAD = 64;
+    private static final Rpc<SnapshotRequest, SnapshotResponse> SNAPSHOT = Rpc.read(
+                    AliasingMarshaller.of(MaintenanceGrpc.getSnapshotMethod(), SnapshotResponse.parser()))
+            .local();
 
     /** Field number of the storage version in an answer. etcd sends it since 3.6; jetcd does not know it. */
     private static final int VERSION = 4;
@@ -57,8 +55,8 @@ final class SnapshotDownload {
     private String download(Maintenance.SnapshotSink sink)
             throws CallFailedException, InterruptedException, IOException {
         Duration patience = calls.dialTimeout();
-        try (AnswerStream<SnapshotRequest, SnapshotResponse> stream = AnswerStream.open(
-                calls.startStream(SNAPSHOT, Set.of()), SNAPSHOT.method(), CallOptions.DEFAULT, AHEAD)) {
+        try (AnswerStream<SnapshotRequest, SnapshotResponse> stream =
+                AnswerStream.open(calls.startStream(SNAPSHOT, Set.of()), SNAPSHOT.method(), CallOptions.DEFAULT)) {
             stream.send(SnapshotRequest.getDefaultInstance());
             stream.finish();
             String version = "";

@@ -37,12 +37,17 @@ final class WatchPosition {
             passQuietly(response);
             return List.of();
         }
-        List<Event> fresh =
-                response.getEventsList().stream().filter(this::isFresh).toList();
-        long last = revision(response.getEvents(response.getEventsCount() - 1));
+        List<Event> events = Responses.events(response);
+        int reported = 0;
+        while (reported < events.size() && !isFresh(events.get(reported))) {
+            reported++;
+        }
+        List<Event> fresh = events.subList(reported, events.size());
+        long last = revision(events.getLast());
         if (response.getFragment()) {
-            int delivered = (int)
-                    fresh.stream().filter(event -> revision(event) == last).count();
+            int delivered = (int) fresh.reversed().stream()
+                    .takeWhile(event -> revision(event) == last)
+                    .count();
             deliveredOfNext = last == next ? deliveredOfNext + delivered : delivered;
             next = last;
         } else {

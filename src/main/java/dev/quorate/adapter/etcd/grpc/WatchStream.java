@@ -15,9 +15,8 @@ import java.util.Optional;
 /** One watch on one stream of one endpoint. */
 final class WatchStream implements AutoCloseable {
 
-    static final Rpc<WatchCommand, WatchAnswer> RPC = Rpc.read(WatchGrpc.getWatchMethod());
-
-    private static final int AHEAD = 2;
+    static final Rpc<WatchCommand, WatchAnswer> RPC =
+            Rpc.read(AliasingMarshaller.of(WatchGrpc.getWatchMethod(), WatchAnswer.parser()));
 
     /**
      * Larger answers are requested again in fragments. Fragments are not used always, because the time etcd takes to
@@ -50,12 +49,11 @@ final class WatchStream implements AutoCloseable {
     }
 
     /** Starts the watch. A member that knows no leader ends it instead of staying silent. */
-    static WatchStream open(Calls calls, Collection<Endpoint> avoided, WatchCreateRequest create, boolean littleMemory)
+    static WatchStream open(Calls calls, Collection<Endpoint> avoided, WatchCreateRequest create, boolean background)
             throws CallFailedException, InterruptedException {
         Calls.StreamStart start = calls.startStream(RPC, avoided);
         WatchStream watch = new WatchStream(
-                AnswerStream.open(
-                        start, RPC.method(), littleMemory && !create.getFragment() ? SMALL_ANSWERS : OPTIONS, AHEAD),
+                AnswerStream.open(start, RPC.method(), background && !create.getFragment() ? SMALL_ANSWERS : OPTIONS),
                 Optional.of(calls.authentication()).filter(_ -> !start.newToken()));
         watch.stream.send(WatchCommand.newBuilder().setCreateRequest(create).build());
         return watch;
@@ -94,6 +92,10 @@ final class WatchStream implements AutoCloseable {
             throw new CallFailedException(endpoint(), INVALID_TOKEN, true);
         }
         return answer;
+    }
+
+    boolean isDrained() {
+        return stream.isDrained();
     }
 
     void requestProgress() {

@@ -87,7 +87,7 @@ final class WatchPositionTest {
                     .setKey(ByteString.copyFromUtf8(key))
                     .setModRevision(Long.parseLong(key.substring(1)))
                     .build();
-            answer.addEvents(Event.newBuilder().setKv(keyValue));
+            answer.addEvents(Event.newBuilder().setKv(keyValue).build().toByteString());
         }
         return answer.build();
     }

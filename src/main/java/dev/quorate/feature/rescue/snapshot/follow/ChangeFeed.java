@@ -51,12 +51,10 @@ final class ChangeFeed implements AutoCloseable {
     void start() {
         read();
         Watches.Watch opened = client.watches()
-                .open(
-                        new WatchRequest(KeyRange.all(), received.revision(), false, false).withLittleMemory(),
-                        answer -> {
-                            leases.notice(answer.events());
-                            received.accept(answer);
-                        });
+                .open(new WatchRequest(KeyRange.all(), received.revision(), false, false).inBackground(), answer -> {
+                    leases.notice(answer.events());
+                    received.accept(answer);
+                });
         watch = opened;
         repeat("follow watch", () -> {
             opened.await();
