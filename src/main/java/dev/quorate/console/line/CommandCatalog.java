@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.shell.core.InputReader;
 import org.springframework.shell.core.command.CommandContext;
 import org.springframework.shell.core.command.CommandRegistry;
@@ -20,6 +21,9 @@ public final class CommandCatalog {
 
     private final CommandRegistry registry = new CommandRegistry();
     private final CommandNode root = CommandNode.root();
+
+    /** The registry goes through all commands for each name. */
+    private final Map<String, QuorateCommand> found = new ConcurrentHashMap<>();
 
     private final ShownColumns shownColumns = new ShownColumns();
 
@@ -51,9 +55,12 @@ public final class CommandCatalog {
 
     /** The command with exactly these words, or with this alias. */
     public Optional<CommandSpec> find(String words) {
-        return registry.getCommandByName(words) instanceof QuorateCommand command
-                ? Optional.of(command.spec())
-                : Optional.empty();
+        return named(words).map(QuorateCommand::spec);
+    }
+
+    private Optional<QuorateCommand> named(String words) {
+        return Optional.ofNullable(
+                found.computeIfAbsent(words, _ -> (QuorateCommand) registry.getCommandByName(words)));
     }
 
     /** The commands that help lists, in the order they were declared, under the headings of {@link HelpGroups}. */
@@ -81,9 +88,8 @@ public final class CommandCatalog {
     /** Runs the command of {@code line}. Spring Shell's executor is not used, because it wraps what a command throws. */
     public void execute(CommandContext context, Invocation line) throws Exception {
         String words = line.command().words();
-        if (!(registry.getCommandByName(words) instanceof QuorateCommand command)) {
-            throw new IllegalArgumentException(words + " is not in the catalog");
-        }
-        command.execute(context, line);
+        named(words)
+                .orElseThrow(() -> new IllegalArgumentException(words + " is not in the catalog"))
+                .execute(context, line);
     }
 }

@@ -42,7 +42,7 @@ public final class RawText {
 
     /** The bytes of {@code text}. A lone surrogate that does not stand for a byte is written as three bytes. */
     public static byte[] bytes(String text) {
-        if (text.chars().noneMatch(RawText::isSurrogate)) {
+        if (!hasLoneSurrogate(text)) {
             return text.getBytes(StandardCharsets.UTF_8);
         }
         var bytes = new ByteArrayOutputStream(text.length() * 2);
@@ -57,6 +57,9 @@ public final class RawText {
 
     private static boolean hasLoneSurrogate(String text) {
         int index = 0;
+        while (index < text.length() && text.charAt(index) < Character.MIN_SURROGATE) {
+            index++;
+        }
         while (index < text.length() && !isSurrogate(text.codePointAt(index))) {
             index += Character.charCount(text.codePointAt(index));
         }
