@@ -31,6 +31,8 @@ backup_writer_row() {
     for _ in $(seq "$runs"); do
         once "$quorate" run "$work/writer" >>"$work/alone"
         backup_follow
+        # A follower runs for months. In its first seconds it also compiles its code.
+        head -n 1000 "$work/writer" | "$quorate" >/dev/null
         once "$quorate" run "$work/writer" >>"$work/followed"
         backup_end
     done
