@@ -31,6 +31,9 @@ final class WatchStream implements AutoCloseable {
 
     private static final CallOptions OPTIONS = CallOptions.DEFAULT.withMaxInboundMessageSize(MAX_ANSWER);
 
+    private static final int LARGE_ANSWER = 4 << 20;
+    private static final int MOST_UNCOLLECTED = 64 << 20;
+
     private static final Status INVALID_TOKEN =
             Status.UNAUTHENTICATED.withDescription("etcdserver: invalid auth token");
 
@@ -42,6 +45,8 @@ final class WatchStream implements AutoCloseable {
 
     /** Empty if the token was requested for this stream, so that another one would not help. */
     private final Optional<TokenAuthentication> renewal;
+
+    private long uncollected;
 
     private WatchStream(AnswerStream<WatchCommand, WatchAnswer> stream, Optional<TokenAuthentication> renewal) {
         this.stream = stream;
@@ -71,11 +76,22 @@ final class WatchStream implements AutoCloseable {
 
     /** The next answer, however long it takes. If etcd just ends the stream, it is shutting down. */
     WatchAnswer next() throws CallFailedException, InterruptedException {
+        collectLargeAnswers();
         Optional<WatchAnswer> answer = checked(stream.next());
         if (answer.isEmpty()) {
             throw new CallFailedException(endpoint(), Status.UNAVAILABLE.withDescription("the stream ended"), true);
         }
+        int size = answer.get().getSerializedSize();
+        uncollected += size >= LARGE_ANSWER ? size : 0;
         return answer.get();
+    }
+
+    /** Large answers go to the old generation, which the serial collector lets grow to its limit before it collects. */
+    private void collectLargeAnswers() {
+        if (uncollected >= MOST_UNCOLLECTED) {
+            uncollected = 0;
+            System.gc();
+        }
     }
 
     /** The next answer, or empty if it takes longer than {@code patience}. */
