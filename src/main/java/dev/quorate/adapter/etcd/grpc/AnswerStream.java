@@ -89,11 +89,6 @@ final class AnswerStream<Q, A extends MessageLite> implements AutoCloseable {
         return arrival == null ? Optional.empty() : unpack(arrival);
     }
 
-    /** Whether {@link #next()} would have to wait. */
-    boolean isDrained() {
-        return arrivals.isEmpty();
-    }
-
     /** Also works after the client was closed, which has already ended the call. */
     @Override
     public void close() {

@@ -47,6 +47,7 @@ final class ChannelMaker implements AutoCloseable {
 
     private final EtcdSettings settings;
     private final TransportSecurity security;
+    private final GatheringReads gathering = new GatheringReads();
     private @Nullable EventLoopGroup eventLoop;
 
     ChannelMaker(EtcdSettings settings, TransportSecurity security) {
@@ -81,6 +82,10 @@ final class ChannelMaker implements AutoCloseable {
             builder.usePlaintext();
         }
         return builder.build();
+    }
+
+    GatheringReads gathering() {
+        return gathering;
     }
 
     private int answerBytes() {
@@ -161,7 +166,7 @@ final class ChannelMaker implements AutoCloseable {
     private EventLoopGroup eventLoop() {
         if (eventLoop == null) {
             eventLoop = new MultiThreadIoEventLoopGroup(
-                    1, new DefaultThreadFactory("etcd", true), NioIoHandler.newFactory());
+                    1, new DefaultThreadFactory("etcd", true), gathering.around(NioIoHandler.newFactory()));
         }
         return eventLoop;
     }

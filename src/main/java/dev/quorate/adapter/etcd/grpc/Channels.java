@@ -155,6 +155,10 @@ final class Channels implements AutoCloseable {
         }
     }
 
+    GatheringReads gathering() {
+        return maker.gathering();
+    }
+
     MetricsPage metrics() {
         return metrics;
     }

@@ -25,10 +25,6 @@ final class RunningWatch implements Watches.Watch {
 
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long LONGEST_PAUSE_MILLIS = 1000;
-
-    /** A watch in the background waits so long for more events. Waking up for each one costs more than handling it. */
-    private static final long GATHERING_MILLIS = 20;
-
     private static final Rpc<?, ?> RPC = WatchStream.RPC;
 
     private final Calls calls;
@@ -135,6 +131,9 @@ final class RunningWatch implements Watches.Watch {
     }
 
     private void run(WatchAnswer first) {
+        Optional<GatheringReads> gathering =
+                Optional.of(calls.channels().gathering()).filter(_ -> request.background());
+        gathering.ifPresent(GatheringReads::begin);
         try {
             boolean ended = tell(first);
             while (!ended && !isClosed()) {
@@ -146,15 +145,13 @@ final class RunningWatch implements Watches.Watch {
         } catch (RuntimeException e) {
             end.completeExceptionally(e);
         } finally {
+            gathering.ifPresent(GatheringReads::end);
             stream.close();
         }
     }
 
     private boolean step() throws InterruptedException {
         try {
-            if (request.background() && stream.isDrained()) {
-                pause(GATHERING_MILLIS);
-            }
             return tell(stream.next());
         } catch (CallFailedException e) {
             resume(e);

@@ -110,10 +110,6 @@ final class WatchStream implements AutoCloseable {
         return answer;
     }
 
-    boolean isDrained() {
-        return stream.isDrained();
-    }
-
     void requestProgress() {
         stream.send(PROGRESS);
     }
