@@ -64,7 +64,7 @@ final class JournalFollower {
         int status = host.stream(request.command(journal.cursor()), taking);
         JournalAccess.of(taking.all()).ifPresent(access -> access.require(host.name()));
         if (JournalAccess.of(taking.all()).filter(JournalAccess::isPod).isPresent()) {
-            pod.follow(merging::add);
+            pod.follow(merging::add, note);
         }
         if (status < SIGNALLED) {
             throw OperatorException.of(

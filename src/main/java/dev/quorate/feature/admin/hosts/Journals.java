@@ -86,8 +86,7 @@ final class Journals {
         if (access.filter(JournalAccess::isPod).isPresent()) {
             List<LogEntry> entries = new PodLog(connections.host(host), request).entries();
             if (entries.isEmpty()) {
-                line.note(host.name()
-                        + ": the pod has no such entries; the kubelet deletes the log of one that is stopped");
+                line.note(host.name() + ": the pod has no such entries; " + PodLog.DELETED);
             }
             return entries;
         }

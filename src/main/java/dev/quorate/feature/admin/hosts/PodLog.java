@@ -18,6 +18,8 @@ import java.util.function.Consumer;
 
 /** The log of a static pod. It is in files of the kubelet, not in the journal. */
 final class PodLog {
+    static final String DELETED = "the kubelet deletes the log of one that is stopped";
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS").withZone(ZoneOffset.UTC);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
@@ -47,8 +49,11 @@ final class PodLog {
     }
 
     /** Passes on new entries until it is interrupted or the host is lost. A later call goes on after the last one. */
-    void follow(Consumer<List<LogEntry>> sink) throws InterruptedException {
+    void follow(Consumer<List<LogEntry>> sink, Consumer<String> note) throws InterruptedException {
         sink.accept(last.equals(Instant.MIN) ? entries() : after(last, ALL));
+        if (last.equals(Instant.MIN)) {
+            note.accept(host.name() + ": waiting for entries of the pod; " + DELETED);
+        }
         while (true) {
             Sleeper.real().sleep(BETWEEN_LOOKS);
             Instant before = last;
