@@ -18,6 +18,10 @@ import java.util.regex.Pattern;
 public final class KilledConsole {
 
     private static final int KILLED = 128 + 9;
+
+    /** Hundreds of consoles are started, and the class cache of the built program saves most of each start. */
+    private static final Path BUILT = Path.of("target", "quorate").toAbsolutePath();
+
     private static final String BEGINNING = "before the first change";
     private static final Pattern STAGE =
             Pattern.compile("stage \\d+ of \\d+: (.+) \\(\\d+ s so far(, .+?)( and \\d+ more)?\\)");
@@ -55,7 +59,8 @@ public final class KilledConsole {
                     "-XX:+UseSerialGC",
                     "-Xlog:disable",
                     "--enable-native-access=ALL-UNNAMED",
-                    "--class-path=" + System.getProperty("java.class.path"),
+                    "-XX:AOTCache=" + BUILT.resolve("quorate.aot"),
+                    "--class-path=" + BUILT.resolve("quorate.jar") + ":" + System.getProperty("java.class.path"),
                     KilledConsole.class.getName(),
                     home.toString(),
                     line,
