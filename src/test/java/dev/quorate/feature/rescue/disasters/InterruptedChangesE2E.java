@@ -1,4 +1,4 @@
-package dev.quorate.change.runner;
+package dev.quorate.feature.rescue.disasters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
