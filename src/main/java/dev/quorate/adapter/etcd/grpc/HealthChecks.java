@@ -28,6 +28,9 @@ record HealthChecks(HttpPages pages) {
     /** Fails on every learner. Not reported, because the member's role already shows it. */
     private static final String LEARNS = "non_learner";
 
+    /** An election ends the reads that wait on all members. That is no fault of the member, which has a leader again. */
+    private static final String ELECTED = "etcdserver: leader changed";
+
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
     private static final int LONGEST_PAGE = 1 << 16;
@@ -85,7 +88,8 @@ record HealthChecks(HttpPages pages) {
     private static Optional<String> failures(Page page) {
         String failures = FAILED.matcher(page.text())
                 .results()
-                .filter(check -> !check.group(1).equals(LEARNS))
+                .filter(check ->
+                        !check.group(1).equals(LEARNS) && !check.group(2).contains(ELECTED))
                 .map(check -> check.group(1).replace('_', ' ') + ": " + check.group(2))
                 .sorted()
                 .collect(Collectors.joining("; "));

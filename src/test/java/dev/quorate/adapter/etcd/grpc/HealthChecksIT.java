@@ -17,6 +17,7 @@ import dev.quorate.testing.etcd.EtcdServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What members find wrong with themselves. */
@@ -43,6 +44,26 @@ final class HealthChecksIT {
             assertThat(client.unready(last, Duration.ofSeconds(1)))
                     .hasValueSatisfying(why -> assertThat(why).startsWith("it read nothing within 1s"));
             assertThat(client.unready(etcd.endpoints().getFirst(), PATIENCE)).isEmpty();
+        }
+    }
+
+    /** The read of the check waits for the dead leader, and the election ends it. */
+    @Test
+    void doNotBlameAMemberForAnElection() {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
+                EtcdClient client = new GrpcClients().connect(etcd.settings())) {
+            int leader = IntStream.range(0, 3)
+                    .filter(index -> {
+                        var status =
+                                client.maintenance().status(etcd.endpoints().get(index));
+                        return status.leader() == status.header().memberId();
+                    })
+                    .findFirst()
+                    .orElseThrow();
+            etcd.server(leader).kill();
+
+            assertThat(client.unready(etcd.endpoints().get((leader + 1) % 3), Duration.ofSeconds(30)))
+                    .isEmpty();
         }
     }
 

@@ -151,6 +151,8 @@ class StatusIT {
 
     /** The status once it tells {@code verdict}: an election takes its time. */
     private Result statusOnce(String verdict) {
+        Waits.await(verdict).until(this::status, result -> result.output().contains(verdict));
+        // The run that first sees it may have begun before an election had ended.
         return Waits.await(verdict)
                 .until(this::status, result -> result.output().contains(verdict));
     }
