@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /** {@code snapshot follow} on a thread of the test. */
@@ -25,6 +26,7 @@ final class RunningFollower implements AutoCloseable {
     private final SnapshotStorage place;
     private final QuorateHome home;
     private final CompletableFuture<Program.Result> result = new CompletableFuture<>();
+    private final List<String> notes = new CopyOnWriteArrayList<>();
     private final Thread thread;
 
     /** Returns when the follower has begun a change file. */
@@ -34,7 +36,9 @@ final class RunningFollower implements AutoCloseable {
         List<String> line = new ArrayList<>(List.of("snapshot", "follow", place.location("")));
         line.addAll(flags);
         Instant start = Instant.now();
-        thread = Daemons.start("follower", () -> result.complete(program(home).run(line.toArray(String[]::new))));
+        thread = Daemons.start(
+                "follower",
+                () -> result.complete(program(home).noting(notes::add).run(line.toArray(String[]::new))));
         await("the first write", end -> end.position().complete().isAfter(start));
     }
 
@@ -49,6 +53,10 @@ final class RunningFollower implements AutoCloseable {
 
     void awaitRevision(long revision) {
         await("revision " + revision, end -> end.position().revision() == revision);
+    }
+
+    void awaitNote(String text) {
+        Waits.await("a note").untilAsserted(() -> assertThat(notes).anyMatch(note -> note.contains(text)));
     }
 
     void await(String what, Predicate<SeriesEnd> condition) {
