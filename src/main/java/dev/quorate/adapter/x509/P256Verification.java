@@ -23,8 +23,8 @@ import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets Bouncy Castle verify ECDSA signatures with SHA-256 and a P-256 key. Before its first one, the JDK computes a table for
- * 150 ms, and Bouncy Castle's own provider takes even longer to load. Signing and other curves stay with the JDK.
+ * Lets Bouncy Castle verify ECDSA signatures with SHA-256 and a P-256 key. Before its first one, the JDK computes a large
+ * table, and Bouncy Castle's own provider takes even longer to load. Signing and other curves stay with the JDK.
  */
 public final class P256Verification extends Provider {
 
