@@ -109,13 +109,15 @@ class InterruptedChangesE2E {
 
     /**
      * The first step that {@code progress} reports as done. Each run saves a snapshot of its own, and must get beyond it. After the last
-     * stage the change is complete, and running it again would be another one.
+     * stage the change is complete, and running it again would be another one. So is a replacement once its new voter is recorded:
+     * only a look at the alarms follows.
      */
     private Optional<String> boundary(String progress) {
         return DONE.matcher(progress)
                 .results()
                 .map(found -> found.group(1))
                 .filter(step -> !step.equals("save snapshot") || !interrupted.contains(step))
+                .filter(step -> !step.equals("record joined members") || !interrupted.contains("promote member"))
                 .filter(_ -> !progress.contains(", the last)"))
                 .findFirst();
     }
