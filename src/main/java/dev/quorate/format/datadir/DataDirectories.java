@@ -42,7 +42,7 @@ public final class DataDirectories {
 
     /**
      * Reads a data directory. Files that a running member changes while they are read can look damaged, so damage counts only
-     * if it is found twice in a row, with the log at the same place.
+     * if the next reading confirms it.
      *
      * @param logDirectory the one of {@code --wal-dir}
      * @return empty if no member has started with it yet: there is no write-ahead log
@@ -118,13 +118,17 @@ public final class DataDirectories {
                 return Optional.of(new DataDirectory(before.log(), before.database(), Optional.empty()));
             }
             found = reading(dataDirectory, once);
-            if (found.filter(again ->
-                            again.log().equals(before.log()) && again.damage().equals(before.damage()))
-                    .isPresent()) {
+            if (found.filter(again -> confirms(again, before)).isPresent()) {
                 break;
             }
         }
         return found;
+    }
+
+    /** A log that ends before the database of an earlier reading lacks entries, even if it grows. */
+    private static boolean confirms(DataDirectory again, DataDirectory before) {
+        return (again.log().equals(before.log()) && again.damage().equals(before.damage()))
+                || (again.log().damage().isEmpty() && again.logEndsBefore(before));
     }
 
     private static <T> T reading(Path dataDirectory, Attempt<T> attempt) throws InterruptedException {

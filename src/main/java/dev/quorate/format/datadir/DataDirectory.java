@@ -99,6 +99,11 @@ public record DataDirectory(
         return part.map(UsablePart::last).orElse(log.last());
     }
 
+    /** Whether its log lacks entries that were applied to the database of {@code other}. */
+    public boolean logEndsBefore(DataDirectory other) {
+        return lastIndex() < other.consistentIndex();
+    }
+
     /** Whether etcd can start with it. */
     public boolean startable() {
         return damage.isEmpty();

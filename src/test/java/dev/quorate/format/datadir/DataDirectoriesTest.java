@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,6 +160,36 @@ class DataDirectoriesTest {
 
         assertThat(found.damage()).isEmpty();
         assertThat(found.lastIndex()).isEqualTo(3);
+    }
+
+    @Test
+    void findsThatALogEndsBeforeTheDatabaseAlthoughItGrows() throws Exception {
+        Path file = log.entry(1, 1).end();
+        AtomicInteger last = new AtomicInteger();
+        DirectoryFiles growing = new DirectoryFiles() {
+            @Override
+            public List<String> names(Path directory) throws IOException {
+                return new CopiedFiles().names(directory);
+            }
+
+            @Override
+            public SeekableByteChannel open(Path wanted) throws IOException {
+                if (!wanted.equals(file)) {
+                    return Files.newByteChannel(wanted);
+                }
+                var longer = new CraftedLog(data.resolve("reading-" + last.incrementAndGet()));
+                for (int index = 1; index <= last.get(); index++) {
+                    longer.entry(1, index);
+                }
+                return Files.newByteChannel(longer.end());
+            }
+        };
+
+        DataDirectory found = new DataDirectories(growing)
+                .examine(data, file.getParent(), Long.MAX_VALUE)
+                .orElseThrow();
+
+        assertThat(found.damage().orElseThrow()).endsWith("but the database at 70");
     }
 
     @Test

@@ -92,6 +92,33 @@ class DamagedDataIT {
     }
 
     @Test
+    void keepsAllKeysOfAMemberThatRunsWithAnOlderLog() throws Exception {
+        rescueFromOlderLog(EtcdBinaries.V3_6);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_5, EtcdBinaries.V3_7})
+    void keepsAllKeysWithAnOlderLogInOtherVersions(String version) throws Exception {
+        rescueFromOlderLog(version);
+    }
+
+    /** etcd starts with it, and hangs until its attempts to announce itself have filled the gap. */
+    private void rescueFromOlderLog(String version) throws Exception {
+        start(version);
+        Path log = member("wal/0000000000000000-0000000000000000.wal");
+        Path older = Files.copy(log, home.resolve("older"));
+        for (int round = 0; round < 5; round++) {
+            write("round" + round);
+        }
+        cluster.host("etcd1").services().stop("etcd");
+        Files.copy(older, log, StandardCopyOption.REPLACE_EXISTING);
+        cluster.host("etcd1").services().start("etcd");
+
+        followAdvice("the log ends at index");
+    }
+
+    @Test
     void salvagesDataWithTwoLearners() throws Exception {
         start(EtcdBinaries.V3_6);
         write("first");

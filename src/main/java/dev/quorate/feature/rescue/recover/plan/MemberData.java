@@ -16,11 +16,11 @@ public final class MemberData {
 
     private MemberData() {}
 
-    /** Empty if it has none. The files of a running member change, and etcd has checked them at its start. */
+    /** Empty if it has none. The files of a running member change, and etcd has checked most of them at its start. */
     public static Optional<DataDirectory> of(Node node) throws InterruptedException {
         if (node.status().alive()) {
-            Optional<DataDirectory> found = node.readData();
-            if (found.filter(DataDirectory::startable).isPresent()) {
+            Optional<DataDirectory> found = node.readData().filter(DataDirectory::startable);
+            if (found.isPresent() && !lacksEntries(node, found.get())) {
                 return found;
             }
         }
@@ -30,6 +30,15 @@ public final class MemberData {
                 .filter(database -> database.size() > ALWAYS_CHECKED)
                 .isPresent();
         return unchecked && LogReason.fatal(node).isPresent() ? examine(node, Long.MAX_VALUE) : found;
+    }
+
+    /**
+     * etcd starts with a log that ends before the database, and then ignores as many entries as it lacks. The log is read again
+     * because it was read before the database.
+     */
+    private static boolean lacksEntries(Node node, DataDirectory data) throws InterruptedException {
+        return data.logEndsBefore(data)
+                && node.readData().filter(later -> later.logEndsBefore(data)).isPresent();
     }
 
     /**
