@@ -107,7 +107,8 @@ final class EvidenceCollector {
 
     /** Collects the evidence and judges it. */
     Assessment assess(AssessedCluster assessed) throws InterruptedException {
-        Assessment found = Assessor.of(of(assessed));
+        Assessment found = LostQuorum.afterWaiting(
+                Assessor.of(of(assessed)), assessed.settings().timeouts().command());
         return assessed.known().isEmpty()
                 ? found
                 : new KubernetesAdvice(hosts, clock, working)

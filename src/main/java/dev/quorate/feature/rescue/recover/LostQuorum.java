@@ -23,6 +23,20 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
     /** A manifest has the time at which saving began, a file that at which it ended. */
     private static final Duration SAME_SNAPSHOT = Duration.ofMinutes(1);
 
+    /** How long members that run get to answer in a second look. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final String LOOK_AGAIN = "recover --command-timeout " + PATIENCE.toSeconds() + "s";
+
+    /** Leaves out the advice to give the members more time if they have had that. */
+    static Assessment afterWaiting(Assessment found, Duration waited) {
+        List<Advice> advice = found.advice().stream()
+                .filter(each ->
+                        waited.compareTo(PATIENCE) < 0 || !each.command().startsWith(LOOK_AGAIN))
+                .toList();
+        return new Assessment(found.evidence(), found.condition(), found.reasons(), advice);
+    }
+
     Assessment assess() {
         if (!evidence.hosts()) {
             return withoutHosts();
@@ -122,7 +136,7 @@ record LostQuorum(ClusterEvidence evidence, MemberAdvice members) {
         return assessment(
                 ClusterCondition.UNANSWERED,
                 List.of(
-                        new Advice("recover --command-timeout 30s" + evidence.scope(), "gives busy members more time"),
+                        new Advice(LOOK_AGAIN + evidence.scope(), "gives busy members more time"),
                         new Advice("host logs --explain" + evidence.context(), "shows what they complain about")));
     }
 
