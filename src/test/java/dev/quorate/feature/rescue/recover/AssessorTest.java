@@ -10,7 +10,6 @@ import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.SizeLog;
 import dev.quorate.testing.ViewGolden;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -143,17 +142,6 @@ class AssessorTest {
                 new BrokenCluster().unanswering().unanswering().stopped(2, 9),
                 ClusterCondition.UNANSWERED,
                 "recover --command-timeout 30s prod");
-    }
-
-    @Test
-    void doesNotAdviseToWaitForMembersThatHaveHadTheTime() {
-        Assessment busy = new BrokenCluster().unanswering().assessment();
-
-        assertThat(LostQuorum.afterWaiting(busy, Duration.ofSeconds(29))).isEqualTo(busy);
-        assertThat(LostQuorum.afterWaiting(busy, Duration.ofSeconds(30))
-                        .diagnosis()
-                        .next())
-                .startsWith("host logs --explain");
     }
 
     @Test

@@ -74,6 +74,17 @@ class SecondAttemptTest {
     }
 
     @Test
+    void doesNotAdviseToWaitForMembersThatHaveHadTheTime() {
+        Assessment busy = new BrokenCluster().unanswering().assessment();
+
+        assertThat(LostQuorum.afterWaiting(busy, Duration.ofSeconds(29))).isEqualTo(busy);
+        assertThat(LostQuorum.afterWaiting(busy, Duration.ofSeconds(30))
+                        .diagnosis()
+                        .next())
+                .startsWith("host logs --explain");
+    }
+
+    @Test
     void forgetsAFailureAfterAnotherChangeOrAWhile() {
         failToStart("permission denied");
         assertThat(new SecondAttempt(log, NOW.plus(Duration.ofHours(1))).after(stopped))
