@@ -1,7 +1,11 @@
 package dev.quorate.testing.etcd;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.testing.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -122,6 +127,24 @@ public final class EtcdCluster implements AutoCloseable {
                 Stream.concat(servers.stream(), Stream.of(server)).toList();
         builder.configure(server, this, all, "--initial-cluster-state=existing");
         return server;
+    }
+
+    /** The index of the leader. All members must run. */
+    public int leader() {
+        try (EtcdClient client = new GrpcClients().connect(patientSettings())) {
+            return Waits.await("a leader")
+                    .until(
+                            () -> IntStream.range(0, servers.size())
+                                    .filter(index -> leads(client.maintenance()
+                                            .status(endpoints().get(index))))
+                                    .findFirst(),
+                            OptionalInt::isPresent)
+                    .orElseThrow();
+        }
+    }
+
+    private static boolean leads(EndpointStatus status) {
+        return status.leader() == status.header().memberId();
     }
 
     public void awaitHealthy() {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.KeyRange;
@@ -159,7 +158,7 @@ final class FailoverIT {
 
     @Test
     void watchLosesAndRepeatsNothingWhenItsMemberDies() throws InterruptedException {
-        int leader = leader();
+        int leader = etcd.leader();
         int follower = follower();
         EtcdClient writer = client.at(etcd.endpoints().get(leader));
         BlockingQueue<WatchResponse> told = new LinkedBlockingQueue<>();
@@ -283,18 +282,7 @@ final class FailoverIT {
     }
 
     private int follower() {
-        return (leader() + 1) % 3;
-    }
-
-    private int leader() {
-        List<Endpoint> endpoints = etcd.endpoints();
-        for (int i = 0; i < endpoints.size(); i++) {
-            EndpointStatus status = client.maintenance().status(endpoints.get(i));
-            if (status.leader() == status.header().memberId()) {
-                return i;
-            }
-        }
-        throw new AssertionError("nobody leads");
+        return (etcd.leader() + 1) % 3;
     }
 
     private static EtcdSettings startingWith(int server) {

@@ -17,7 +17,6 @@ import dev.quorate.testing.etcd.EtcdServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What members find wrong with themselves. */
@@ -52,14 +51,7 @@ final class HealthChecksIT {
     void doNotBlameAMemberForAnElection() {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
                 EtcdClient client = new GrpcClients().connect(etcd.settings())) {
-            int leader = IntStream.range(0, 3)
-                    .filter(index -> {
-                        var status =
-                                client.maintenance().status(etcd.endpoints().get(index));
-                        return status.leader() == status.header().memberId();
-                    })
-                    .findFirst()
-                    .orElseThrow();
+            int leader = etcd.leader();
             etcd.server(leader).kill();
 
             assertThat(client.unready(etcd.endpoints().get((leader + 1) % 3), Duration.ofSeconds(30)))

@@ -101,10 +101,10 @@ class StatusIT {
 
     @Test
     void waitsForOneMemberThatIsSlowerThanTheOthers() throws InterruptedException {
-        etcd.server(2).freeze();
-        Thread.startVirtualThread(() -> thawAfter(Duration.ofMillis(1_500)));
+        etcd.server((etcd.leader() + 1) % 3).freeze();
+        Thread.startVirtualThread(() -> thawAfter(Duration.ofMillis(3_300)));
 
-        Result result = status();
+        Result result = run("status", "--dial-timeout=5s");
 
         assertThat(result.error()).isEmpty();
         assertThat(result.output()).contains("quorum: 3 of 3 voting members healthy");
