@@ -33,6 +33,7 @@ final class PromptPainter {
             ClusterCondition.SPLIT, "SPLIT",
             ClusterCondition.OLDER_DATA, "DATA-LOST",
             ClusterCondition.CORRUPT, "CORRUPT",
+            ClusterCondition.WRITES_HANG, "WRITES-HANG",
             ClusterCondition.SERVES_ON_FULL_DISK, "DISK-FULL",
             ClusterCondition.SLOW_DISK, "SLOW-DISK",
             ClusterCondition.MIXED_VERSIONS, "MIXED-VERSIONS",

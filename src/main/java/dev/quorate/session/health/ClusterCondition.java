@@ -14,6 +14,7 @@ public enum ClusterCondition {
     DAMAGED_MEMBER(WARNING, "a member has damaged data", "corrupt-member"),
     PARTLY_HIDDEN(NOTE, "unknown: the cluster serves, but not every member can be seen from here", ""),
     SERVES_ON_FULL_DISK(BLOCKER, "the cluster serves, but the disk of a member is full", "disk-full"),
+    WRITES_HANG(BLOCKER, "writes hang: the leader answers reads, but completes no write", "writes-hang"),
     NO_SPACE(BLOCKER, "out of space: writes are refused", "no-space"),
     DISK_FULL(BLOCKER, "no quorum: the disk of a member is full", "disk-full"),
     CORRUPT(BLOCKER, "a member has damaged data", "corrupt-member"),

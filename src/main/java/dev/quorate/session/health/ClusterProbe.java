@@ -54,6 +54,9 @@ public final class ClusterProbe {
     /** With etcd's default timeout, a round takes up to 2 s, and a second one is needed if the votes are split. */
     private static final Duration LONGEST_ELECTION = Duration.ofSeconds(5);
 
+    /** A new leader sends its first heartbeat at once, and then ten times a second. */
+    private static final Duration FIRST_HEARTBEAT = Duration.ofSeconds(1);
+
     private final EtcdClient client;
     private final ProbeTimeouts time;
     private final FairStopwatch watch = FairStopwatch.start();
@@ -80,13 +83,29 @@ public final class ClusterProbe {
             throws InterruptedException {
         long start = System.nanoTime();
         ProbeResult found = look(client, time);
+        long first = System.nanoTime();
         while (found instanceof ClusterState state
-                && state.electing()
-                && System.nanoTime() - start < LONGEST_ELECTION.toNanos()) {
+                && (state.electing()
+                        ? System.nanoTime() - start < LONGEST_ELECTION.toNanos()
+                        : lacksHeartbeat(state) && System.nanoTime() - first < FIRST_HEARTBEAT.toNanos())) {
             sleeper.sleep(LONGEST_ELECTION.dividedBy(20));
             found = new ClusterProbe(client, time).look();
+            first = state.electing() ? System.nanoTime() : first;
         }
         return found;
+    }
+
+    /** The members do not learn the result of an election at the same moment. */
+    private static boolean lacksHeartbeat(ClusterState state) {
+        return state.quorum() && state.members().stream().anyMatch(member -> member.role() == Role.LEADERLESS);
+    }
+
+    /**
+     * Checks all that the endpoints can show of the health of a cluster, for {@code status}, {@code doctor} and {@code recover}.
+     */
+    public static ProbeResult forDiagnosis(EtcdClient client, Timeouts timeouts) throws InterruptedException {
+        ProbeResult look = afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real());
+        return WriteProbe.addTo(PeerTraffic.addTo(look, client, timeouts.dial()), client);
     }
 
     /**

@@ -28,9 +28,15 @@ import java.util.stream.Stream;
  * @param decides whether a read that needs a quorum succeeded; empty if none was tried
  * @param strangers the session's endpoints that answer for another cluster
  * @param heard the IDs of members that do not answer here, but send messages to one that does; see {@link PeerTraffic}
+ * @param writesHang whether the leader was asked for a request through its log, and did not complete it; see {@link WriteProbe}
  */
 public record ClusterState(
-        long clusterId, List<MemberState> members, Optional<Boolean> decides, List<Endpoint> strangers, Set<Long> heard)
+        long clusterId,
+        List<MemberState> members,
+        Optional<Boolean> decides,
+        List<Endpoint> strangers,
+        Set<Long> heard,
+        boolean writesHang)
         implements ProbeResult {
 
     /**
@@ -50,11 +56,15 @@ public record ClusterState(
 
     public ClusterState(
             long clusterId, List<MemberState> members, Optional<Boolean> decides, List<Endpoint> strangers) {
-        this(clusterId, members, decides, strangers, Set.of());
+        this(clusterId, members, decides, strangers, Set.of(), false);
     }
 
     ClusterState hearing(Set<Long> ids) {
-        return new ClusterState(clusterId, members, decides, strangers, ids);
+        return new ClusterState(clusterId, members, decides, strangers, ids, writesHang);
+    }
+
+    ClusterState withHangingWrites() {
+        return new ClusterState(clusterId, members, decides, strangers, heard, true);
     }
 
     /** Says so if the endpoints belong to several clusters: clients then get different data, depending on the endpoint. */

@@ -63,6 +63,9 @@ public record Diagnosis(ClusterCondition condition, Severity severity, List<Stri
         if (state.raised(Alarm.Type.CORRUPT)) {
             return ClusterCondition.CORRUPT;
         }
+        if (state.writesHang()) {
+            return ClusterCondition.WRITES_HANG;
+        }
         if (state.raised(Alarm.Type.NOSPACE)) {
             return ClusterCondition.NO_SPACE;
         }

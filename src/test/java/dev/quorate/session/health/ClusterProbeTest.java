@@ -66,6 +66,21 @@ class ClusterProbeTest {
     }
 
     @Test
+    void doesNotTakeALeaderThatHasJustSteppedDownForANetworkSplit() throws Exception {
+        FakeCluster cluster = three("http://a:2379")
+                .answering("http://a:2379", 1, 3, 90)
+                .answering("http://b:2379", 2, 3, 90)
+                .answering("http://c:2379", 3, 0, 90);
+        Sleeper heartbeat = _ -> cluster.answering("http://a:2379", 1, 1, 91)
+                .answering("http://b:2379", 2, 1, 91)
+                .answering("http://c:2379", 3, 1, 91);
+
+        ProbeResult found = ClusterProbe.afterElection(cluster, ProbeTimeouts.of(SOON), heartbeat);
+
+        assertThat(Diagnosis.of(found, "").condition()).isEqualTo(ClusterCondition.HEALTHY);
+    }
+
+    @Test
     void waitsForNoElectionThatTooFewMembersCouldWin() throws Exception {
         FakeCluster cluster = three("http://a:2379").answering("http://a:2379", 1, 0, 90);
         List<Duration> waited = new ArrayList<>();

@@ -14,9 +14,7 @@ import dev.quorate.session.health.DiagnosedCluster;
 import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberQuotas;
-import dev.quorate.session.health.PeerTraffic;
 import dev.quorate.session.health.ProbeResult;
-import dev.quorate.session.health.ProbeTimeouts;
 import java.util.Map;
 import java.util.Optional;
 
@@ -44,10 +42,7 @@ record FirstDiagnosis(SharedServices shared, DiagnosedCluster.Source recover) {
     }
 
     private DiagnosedCluster withoutHosts(EtcdClient client) throws InterruptedException {
-        ProbeResult result = PeerTraffic.addTo(
-                ClusterProbe.look(client, ProbeTimeouts.within(timeouts())),
-                client,
-                timeouts().dial());
+        ProbeResult result = ClusterProbe.forDiagnosis(client, timeouts());
         if (!(result instanceof ClusterState state)) {
             return new DiagnosedCluster(shared.diagnosis().of(result, Map.of()), Optional.empty(), MemberHashes.NONE);
         }

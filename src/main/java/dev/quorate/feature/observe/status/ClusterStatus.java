@@ -17,9 +17,7 @@ import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberQuotas;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Metrics;
-import dev.quorate.session.health.PeerTraffic;
 import dev.quorate.session.health.ProbeResult;
-import dev.quorate.session.health.ProbeTimeouts;
 import dev.quorate.session.health.SizeLog;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -36,8 +34,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gathers what {@code status} shows. This usually takes no longer than the dial timeout, and never longer than the dial
- * timeout and the command timeout together.
+ * Gathers what {@code status} shows. This usually takes no longer than the dial timeout. Slow members get the command
+ * timeout on top of that, and an election or a write that hangs five seconds.
  */
 public final class ClusterStatus {
 
@@ -106,11 +104,10 @@ public final class ClusterStatus {
         EtcdClient client = connections.client();
         Instant asked = clock.instant();
         long start = System.nanoTime();
-        ProbeResult look = ClusterProbe.look(client, ProbeTimeouts.within(timeouts));
+        ProbeResult look = ClusterProbe.forDiagnosis(client, timeouts);
         Duration taken = Duration.ofNanos(System.nanoTime() - start);
         requireTold(look);
-        return switch (PeerTraffic.addTo(
-                look, client, timeForDetails(timeouts, taken).multipliedBy(2))) {
+        return switch (look) {
             case ProbeResult.Nothing nothing ->
                 new SilentReport(cluster, nothing.replies(), diagnosis.of(nothing, Map.of()));
             case ClusterState state -> {
@@ -135,14 +132,14 @@ public final class ClusterStatus {
     }
 
     /**
-     * As long as the first queries took, since a slow server will be slow here too; but at least a fifth of the dial
-     * timeout, and at most the time that is left.
+     * As long as the first queries took, since a slow server will be slow here too; at most the time that is left,
+     * but at least a fifth of the dial timeout.
      */
     private static Duration timeForDetails(Timeouts timeouts, Duration taken) {
         Duration moment = timeouts.dial().dividedBy(5);
         Duration left = timeouts.dial().plus(timeouts.command()).minus(taken);
-        Duration wanted = taken.compareTo(moment) > 0 ? taken : moment;
-        return wanted.compareTo(left) > 0 ? left : wanted;
+        Duration wanted = taken.compareTo(left) > 0 ? left : taken;
+        return wanted.compareTo(moment) > 0 ? wanted : moment;
     }
 
     private static void requireTold(ProbeResult look) {

@@ -105,5 +105,8 @@ record MembersReport(
         if (!state.quorum()) {
             throw OperatorException.of(ExitCode.ERROR, "the cluster has no quorum");
         }
+        if (state.writesHang()) {
+            throw OperatorException.of(ExitCode.ERROR, "the cluster completes no write", "run " + diagnosis.next());
+        }
     }
 }

@@ -16,6 +16,9 @@ final class QuorumSummary {
         if (state.behindProxy()) {
             return "quorum: the cluster has a leader; a gRPC proxy hides its members";
         }
+        if (state.writesHang()) {
+            return "NO WRITES: the cluster has a leader, but nothing can be written";
+        }
         if (votes.present() && !state.partlyHidden()) {
             return "quorum: " + counted(votes) + "; " + room(votes);
         }

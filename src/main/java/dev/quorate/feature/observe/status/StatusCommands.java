@@ -37,7 +37,7 @@ public final class StatusCommands implements CommandGroup {
                     doctor or snapshot schedule status last found it: status uses SSH only to read a continuous backup on a host. \
                     Of each continuous backup it shows how much time is not saved yet.
 
-                    The exit status is 0 if there is a quorum, 1 if there is none, the endpoints belong to different \
+                    The exit status is 0 if there is a quorum, 1 if there is none, writes hang, the endpoints belong to different \
                     clusters, the revision has fallen or a continuous backup has stopped, 2 if no endpoint answers.\
                     """)
                 .runs(this::show));

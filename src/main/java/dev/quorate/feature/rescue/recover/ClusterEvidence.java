@@ -107,6 +107,10 @@ record ClusterEvidence(
         if (isRetired(member)) {
             return MemberCondition.FOREIGN;
         }
+        if (state.filter(ClusterState::writesHang).isPresent()
+                && member.data().filter(data -> !data.startable()).isPresent()) {
+            return MemberCondition.DAMAGED;
+        }
         MemberCondition found = member.condition(clusterId());
         boolean hidden = state.filter(seen -> member.state().filter(seen::hides).isPresent())
                 .isPresent();

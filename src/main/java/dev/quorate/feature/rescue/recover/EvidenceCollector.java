@@ -10,7 +10,6 @@ import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.Failure;
-import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.hosts.ClusterHosts;
 import dev.quorate.change.hosts.ClusterHosts.Hosts;
@@ -25,9 +24,7 @@ import dev.quorate.session.Reply;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
-import dev.quorate.session.health.PeerTraffic;
 import dev.quorate.session.health.ProbeResult;
-import dev.quorate.session.health.ProbeTimeouts;
 import dev.quorate.session.health.SizeLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,8 +89,10 @@ final class EvidenceCollector {
             return together.filter(ClusterState.class::isInstance).map(ClusterState.class::cast);
         }
 
+        /** One that completes no write counts as lost: the files of its members may show why. */
         boolean quorum() {
-            return state().filter(ClusterState::quorum).isPresent();
+            return state().filter(found -> found.quorum() && !found.writesHang())
+                    .isPresent();
         }
 
         Optional<Failure> silence() {
@@ -351,10 +350,7 @@ final class EvidenceCollector {
         ExecutorService thread = Daemons.perTask("endpoints");
         try {
             Future<List<EndpointEvidence>> each = thread.submit(() -> each(client, timeouts));
-            ProbeResult together = PeerTraffic.addTo(
-                    ClusterProbe.afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real()),
-                    client,
-                    timeouts.dial());
+            ProbeResult together = ClusterProbe.forDiagnosis(client, timeouts);
             ServingEvidence serving = together instanceof ClusterState state && state.quorum()
                     ? ServingEvidence.of(client, assessed.settings(), state)
                     : ServingEvidence.NONE;

@@ -24,6 +24,7 @@ record RecoveryAdvice(Assessment found, UnfinishedRecovery recovery) {
     /** With these, the new cluster cannot be verified. */
     private static final Set<ClusterCondition> REPAIRED_FIRST = Set.of(
             ClusterCondition.NO_SPACE,
+            ClusterCondition.WRITES_HANG,
             ClusterCondition.CORRUPT,
             ClusterCondition.DAMAGED_MEMBER,
             ClusterCondition.DISK_FULL,

@@ -27,6 +27,7 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
         return new OlderData(evidence, state, members)
                 .assess()
                 .or(this::corrupt)
+                .or(this::hanging)
                 .or(this::full)
                 .or(this::partlyHidden)
                 .or(this::degraded)
@@ -89,6 +90,24 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
                 : new Advice(
                         "endpoint hashkv --cluster --command-timeout 2m" + evidence.context(),
                         "it is not known which member is wrong: rebuild one that differs from the majority with recover member; if there is no majority, restore a snapshot");
+    }
+
+    /** If the leader alone is at fault, another member can take over. */
+    private Optional<Assessment> hanging() {
+        if (!state.writesHang()) {
+            return Optional.empty();
+        }
+        if (!evidence.votesAtBest().present()) {
+            return Optional.of(new LostQuorum(evidence, members).assess());
+        }
+        String leader = state.leader().map(MemberState::name).orElseThrow();
+        return found(
+                ClusterCondition.WRITES_HANG,
+                List.of(),
+                List.of(new Advice(
+                        evidence.hosts() ? "host logs --explain" + evidence.context() : "",
+                        "as a rule, the disk of %s hangs, or it was started with a write-ahead log that is older than its database: see runbook writes-hang"
+                                .formatted(leader))));
     }
 
     /** Defragmenting pauses one member after another, so members that are down come first. */

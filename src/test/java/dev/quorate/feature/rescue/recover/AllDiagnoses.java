@@ -26,6 +26,7 @@ record AllDiagnoses(Path home) {
     /** The conditions that evidence from the hosts may make of one that the endpoints show. */
     private static final Map<String, List<String>> MORE_EXACT = Map.of(
             "degraded", List.of("corrupt"),
+            "writes-hang", List.of("all-damaged"),
             "no-quorum", List.of("stopped", "quorum-lost"),
             "unknown", List.of("stopped", "quorum-lost", "certificates-expired"));
 

@@ -6,6 +6,7 @@ import dev.quorate.Program;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.IndependentClient;
 import java.io.IOException;
@@ -93,18 +94,45 @@ class DamagedDataIT {
 
     @Test
     void keepsAllKeysOfAMemberThatRunsWithAnOlderLog() throws Exception {
-        rescueFromOlderLog(EtcdBinaries.V3_6);
+        startWithOlderLog(EtcdBinaries.V3_6);
+
+        followAdvice("the log ends at index");
     }
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_5, EtcdBinaries.V3_7})
+    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_7})
     void keepsAllKeysWithAnOlderLogInOtherVersions(String version) throws Exception {
-        rescueFromOlderLog(version);
+        startWithOlderLog(version);
+
+        followAdvice("the log ends at index");
     }
 
-    /** etcd starts with it, and hangs until its attempts to announce itself have filled the gap. */
-    private void rescueFromOlderLog(String version) throws Exception {
+    @Test
+    void doesNotCallAMemberHealthyThatOnlyReadsWithAnOlderLog() throws Exception {
+        startWithOlderLog(EtcdBinaries.V3_5);
+
+        Program.Result status = Waits.await("an answer")
+                .until(() -> run("status"), result -> result.output().contains(", leader, "));
+
+        assertThat(status.output())
+                .contains("blocker: writes hang", "next: recover")
+                .doesNotContain("healthy");
+        assertThat(status.status()).isEqualTo(1);
+        followAdvice("the log ends at index");
+    }
+
+    @Tag("long")
+    @Test
+    void allDiagnosesAgreeOnAnOlderLog() throws Exception {
+        startWithOlderLog(EtcdBinaries.V3_5);
+
+        assertThat(new AllDiagnoses(home).agreeOn("all-damaged", "blocker"))
+                .containsExactly("recover force-new-cluster");
+    }
+
+    /** etcd starts with it, and ignores as many requests as the log lacks. Since 3.6 it answers no read until then. */
+    private void startWithOlderLog(String version) throws Exception {
         start(version);
         Path log = member("wal/0000000000000000-0000000000000000.wal");
         Path older = Files.copy(log, home.resolve("older"));
@@ -114,8 +142,6 @@ class DamagedDataIT {
         cluster.host("etcd1").services().stop("etcd");
         Files.copy(older, log, StandardCopyOption.REPLACE_EXISTING);
         cluster.host("etcd1").services().start("etcd");
-
-        followAdvice("the log ends at index");
     }
 
     @Test
