@@ -44,6 +44,6 @@ record DeleteSandbox(Host host, ClusterHome home) implements Step {
     }
 
     private List<Path> inOrder() {
-        return List.of(home.joined(), home.file(), home.members(), home.pki());
+        return List.of(home.recovery(), home.identity(), home.joined(), home.file(), home.members(), home.pki());
     }
 }

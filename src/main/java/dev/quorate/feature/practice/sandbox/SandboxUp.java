@@ -59,6 +59,11 @@ record SandboxUp(ClusterUp up) implements ClusterOperation {
     }
 
     @Override
+    public void begin(KnownCluster cluster) {
+        up.begin(cluster);
+    }
+
+    @Override
     public void done(Invocation line, KnownCluster cluster, PlanReport report) throws Exception {
         up.done(line, cluster, report);
     }

@@ -11,7 +11,9 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.environment.UserHome;
+import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.kernel.plan.PlanReport;
@@ -85,6 +87,21 @@ class SandboxIT {
         console.run(console.prepare("sandbox", "down", "--purge").assumingYes());
         assertThat(directory.toFile().list()).doesNotContain("members", "pki", "cluster.yaml");
         assertThatThrownBy(() -> console.run("sandbox", "status")).hasMessage("there is no sandbox");
+    }
+
+    @Test
+    void doesNotJudgeANewSandboxByTheRecordsOfTheLast() throws Exception {
+        console.run("sandbox", "up", "--members", "1");
+        ClusterHome records = console.sandbox().required().home();
+        RevisionRecord.write(records, 1_000_000_000);
+        Files.writeString(records.recovery(), "unfinished");
+
+        console.run(console.prepare("sandbox", "down", "--purge").assumingYes());
+        assertThat(records.recovery()).doesNotExist();
+        assertThat(records.identity()).doesNotExist();
+        console.run("sandbox", "up", "--members", "1");
+
+        assertThat(RevisionRecord.of(records).orElseThrow().isLostAt(1)).isFalse();
     }
 
     @Test
