@@ -89,9 +89,12 @@ final class Differential {
             ours.kill(number);
             return Optional.empty();
         }
-        DifferentialAnswer theirs = etcdctl.answer(line, AFTERTHOUGHT);
+        DifferentialAnswer theirs = etcdctl.answer(line, AFTERTHOUGHT, 0);
         boolean goesOn = theirs.outcome() == Outcome.ENDED;
-        DifferentialAnswer answer = ours.answer(line, goesOn ? Duration.ZERO : Duration.ofSeconds(20));
+        long expected = goesOn && line.expectation() == DifferentialCase.Expectation.SAME
+                ? DifferentialAnswer.lines(theirs.output())
+                : 0;
+        DifferentialAnswer answer = ours.answer(line, goesOn ? Duration.ZERO : Duration.ofSeconds(20), expected);
         compared.incrementAndGet();
         if (theirs.status() != answer.status()) {
             statuses.add(theirs.status() + " " + answer.status() + ": " + line.text());

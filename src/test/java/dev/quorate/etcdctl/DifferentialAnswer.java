@@ -1,6 +1,7 @@
 package dev.quorate.etcdctl;
 
 import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
 
 /**
  * What a program made of a line.
@@ -17,6 +18,13 @@ record DifferentialAnswer(Outcome outcome, int status, byte[] output, String err
         FAILURE,
         /** It ran until it was told to end. */
         ENDED
+    }
+
+    /** The number of complete lines. */
+    static long lines(byte[] output) {
+        return IntStream.range(0, output.length)
+                .filter(index -> output[index] == '\n')
+                .count();
     }
 
     String text() {

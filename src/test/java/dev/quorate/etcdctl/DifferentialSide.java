@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A program with an etcd of its own. The etcds of both sides have the same name and peer URL, hence the same ids. */
@@ -71,8 +72,12 @@ abstract class DifferentialSide implements AutoCloseable {
 
         int status();
 
-        /** How many bytes of output there are so far. */
-        int written();
+        /** The output so far. */
+        byte[] soFar();
+
+        default int written() {
+            return soFar().length;
+        }
 
         byte[] output();
 
@@ -83,8 +88,9 @@ abstract class DifferentialSide implements AutoCloseable {
      * Runs the line, ids and addresses made the same for all sides.
      *
      * @param end how long a line that may run until it is told to end may take to end by itself
+     * @param expected lines of output that it gets more time for: on a busy machine a pause does not mean that all has come
      */
-    final DifferentialAnswer answer(DifferentialCase line, Duration end) throws Exception {
+    final DifferentialAnswer answer(DifferentialCase line, Duration end, long expected) throws Exception {
         Map<String, String> environment = new HashMap<>();
         line.environment().forEach((name, value) -> environment.put(name, names.filledIn(value)));
         List<String> words = names.filledIn(ids.filledIn(line.words()));
@@ -103,6 +109,7 @@ abstract class DifferentialSide implements AutoCloseable {
             awaitBegin(line, run);
             awaitOutput(run, 0);
             meanwhile(line.meanwhile(), run);
+            await(run, () -> DifferentialAnswer.lines(run.soFar()) >= expected);
         }
         boolean ended = !run.await(line.endless() ? end.toMillis() : PATIENCE_MILLISECONDS);
         if (ended) {
@@ -125,8 +132,12 @@ abstract class DifferentialSide implements AutoCloseable {
             metrics.awaitWatches(true, run, PATIENCE_MILLISECONDS);
             return;
         }
+        await(run, () -> run.written() > 0);
+    }
+
+    private static void await(Run run, BooleanSupplier done) throws Exception {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLISECONDS);
-        while (System.nanoTime() < end && run.written() == 0 && !run.await(QUIET_MILLISECONDS / 10)) {
+        while (System.nanoTime() < end && !done.getAsBoolean() && !run.await(QUIET_MILLISECONDS / 10)) {
             Thread.onSpinWait();
         }
     }
@@ -248,8 +259,8 @@ abstract class DifferentialSide implements AutoCloseable {
         }
 
         @Override
-        public int written() {
-            return output.size();
+        public byte[] soFar() {
+            return output.toByteArray();
         }
 
         @Override

@@ -51,6 +51,8 @@ class EtcdctlDifferentialE2E {
         var kept = new KeptProcesses(home);
         Map<String, String> variables = new HashMap<>(kept.variables());
         variables.put("QUORATE_COMPAT", "3.5");
+        // The section that ends last can run for minutes without a line that is kept.
+        variables.put("QUORATE_PERSIST", "1h");
         var differential = new Differential(EtcdBinaries.V3_5, cluster -> new LauncherSide(cluster, home, variables));
         List<DynamicContainer> tests = DifferentialLines.of(EtcdBinaries.V3_5).entrySet().stream()
                 .filter(section -> sections.test(section.getKey()))

@@ -59,7 +59,7 @@ class EtcdctlDifferentialIT {
     private void loadProgram() throws Exception {
         try (var quorate = new QuorateSide(EtcdBinaries.V3_5, DifferentialCluster.ONE, home)) {
             var line = DifferentialCase.parse("put foo bar", EtcdBinaries.V3_5).orElseThrow();
-            quorate.answer(line, Duration.ZERO);
+            quorate.answer(line, Duration.ZERO, 0);
         }
     }
 

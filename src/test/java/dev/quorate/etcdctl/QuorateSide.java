@@ -82,8 +82,8 @@ final class QuorateSide extends DifferentialSide {
         }
 
         @Override
-        public int written() {
-            return output.size();
+        public byte[] soFar() {
+            return output.toByteArray();
         }
 
         @Override

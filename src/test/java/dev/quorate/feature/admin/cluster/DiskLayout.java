@@ -49,7 +49,7 @@ enum DiskLayout {
     static List<String> disksInUse(TestHosts hosts, String host) {
         return run(hosts, host, """
             for pattern in '*/snap/db' '*.wal'; do
-                file=$(find /proc/$(systemctl show -p MainPID --value etcd)/fd -lname "$pattern" -printf '%l\\n' | head -n 1)
+                file=$(find /proc/$(systemctl show -p MainPID --value etcd)/fd -lname "$pattern" -printf '%l\\n' 2>/dev/null | head -n 1)
                 findmnt -no TARGET -T "$file"
             done
             """).lines().toList();
