@@ -4,7 +4,6 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.failure.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,21 +84,12 @@ public final class EndpointQuery {
     /** The endpoints that did not answer in time but accept connections: with more time they may answer. */
     public static List<Endpoint> slowButListening(EtcdClient client, List<? extends Reply<?>> replies)
             throws InterruptedException {
-        List<Endpoint> late = replies.stream()
-                .filter(EndpointQuery::late)
-                .map(Reply::endpoint)
-                .toList();
+        List<Endpoint> late =
+                replies.stream().filter(Reply::late).map(Reply::endpoint).toList();
         return ask(late, LONGEST_PROBE, client::listens).stream()
                 .filter(reply -> reply.value().orElse(false))
                 .map(Reply::endpoint)
                 .toList();
-    }
-
-    private static boolean late(Reply<?> reply) {
-        return reply instanceof Reply.Late
-                || reply.failure()
-                        .filter(failure -> failure.refusal() == Refusal.UNANSWERED)
-                        .isPresent();
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.quorate.session;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Refusal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,6 +19,15 @@ public sealed interface Reply<T> {
     Optional<T> value();
 
     Optional<Failure> failure();
+
+    /** Whether the query's deadline or the call's own has passed without an answer. */
+    default boolean late() {
+        return this instanceof Late || failedWith(Refusal.UNANSWERED);
+    }
+
+    default boolean failedWith(Refusal refusal) {
+        return failure().filter(failure -> failure.refusal() == refusal).isPresent();
+    }
 
     /** The same reply with {@code before} added to its time. */
     Reply<T> after(Duration before);

@@ -28,7 +28,7 @@ public final class HealthProbe {
     private final Connections connections;
     private final SizeLog sizes;
     private final BiFunction<ProbeResult, Map<Endpoint, Long>, Diagnosis> diagnosis;
-    private List<Long> writing = List.of();
+    private final OneWriteATerm writes = new OneWriteATerm();
     private List<?> asked = List.of();
     private Map<Endpoint, Long> quotas = Map.of();
 
@@ -54,30 +54,13 @@ public final class HealthProbe {
         if (client.isEmpty()) {
             return Optional.of(new SeenHealth.LogIn());
         }
-        ProbeResult look = withWrites(
+        ProbeResult look = writes.addTo(
                 PeerTraffic.addTo(ClusterProbe.look(client.get(), TIME), client.get(), FOR_METRICS), client.get());
         if (look instanceof ClusterState state) {
             sizes.add(state);
         }
         Optional<Failure> refusal = look.refusal();
         return refusal.isPresent() ? refused(refusal.get()) : Optional.of(summary(name, look, client.get()));
-    }
-
-    /** Each try adds an entry to the cluster's log, so a leader that has completed one is not tried again in its term. */
-    private ProbeResult withWrites(ProbeResult look, EtcdClient client) throws InterruptedException {
-        if (!(look instanceof ClusterState state)) {
-            return look;
-        }
-        List<Long> term = state.leader()
-                .flatMap(MemberState::status)
-                .map(leader -> List.of(state.clusterId(), leader.raftTerm()))
-                .orElse(List.of());
-        if (term.equals(writing)) {
-            return look;
-        }
-        ProbeResult tried = WriteProbe.addTo(state, client);
-        writing = tried instanceof ClusterState found && found.writesHang() ? List.of() : term;
-        return tried;
     }
 
     private Optional<SeenHealth> refused(Failure failure) {

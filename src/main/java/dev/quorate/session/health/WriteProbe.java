@@ -24,11 +24,16 @@ public final class WriteProbe {
 
     /** {@code result}, marked if its writes hang. */
     public static ProbeResult addTo(ProbeResult result, EtcdClient client) throws InterruptedException {
-        if (!(result instanceof ClusterState state) || !state.quorum()) {
+        if (!(result instanceof ClusterState state)) {
             return result;
         }
-        Optional<MemberState> leader = state.leader().filter(member -> member.role() == Role.LEADER);
+        Optional<MemberState> leader = leaderToTry(state);
         return leader.isPresent() && hangs(leader.get(), client) ? state.withHangingWrites() : state;
+    }
+
+    /** The leader, if it answers and has a quorum. Otherwise a write would show nothing new. */
+    static Optional<MemberState> leaderToTry(ClusterState state) {
+        return state.leader().filter(member -> state.quorum() && member.role() == Role.LEADER);
     }
 
     /** An election drops requests too, so it counts only if the member still leads in the same term. */
@@ -52,10 +57,6 @@ public final class WriteProbe {
     }
 
     private static boolean unanswered(Reply<?> reply) {
-        return reply instanceof Reply.Late
-                || reply.failure()
-                        .filter(failure ->
-                                failure.refusal() == Refusal.UNANSWERED || failure.refusal() == Refusal.IN_DOUBT)
-                        .isPresent();
+        return reply.late() || reply.failedWith(Refusal.IN_DOUBT);
     }
 }

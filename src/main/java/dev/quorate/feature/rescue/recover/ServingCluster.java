@@ -92,7 +92,7 @@ record ServingCluster(ClusterEvidence evidence, ClusterState state, MemberAdvice
                         "it is not known which member is wrong: rebuild one that differs from the majority with recover member; if there is no majority, restore a snapshot");
     }
 
-    /** If the leader alone is at fault, another member can take over. */
+    /** Hanging writes are a lost quorum if the files of too many members are damaged. Otherwise the leader's log has the cause. */
     private Optional<Assessment> hanging() {
         if (!state.writesHang()) {
             return Optional.empty();

@@ -1,0 +1,42 @@
+package dev.quorate.session.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.testing.FakeCluster;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class OneWriteATermTest {
+
+    private final OneWriteATerm writes = new OneWriteATerm();
+    private final AtomicInteger tries = new AtomicInteger();
+    private final FakeCluster cluster = new FakeCluster("http://a:2379")
+            .member(1, "a", "http://a:2379")
+            .member(2, "b", "http://b:2379")
+            .member(3, "c", "http://c:2379")
+            .answering("http://a:2379", 1, 1, 90);
+
+    @Test
+    void triesOnceThatALeaderHasAQuorumAndThenNoMore() throws Exception {
+        look(cluster.withoutQuorum());
+        assertThat(tries).hasValue(0);
+
+        look(cluster.withQuorum().answering("http://b:2379", 2, 1, 90));
+        assertThat(tries).hasValue(1);
+
+        look(cluster);
+        assertThat(tries).hasValue(1);
+    }
+
+    private void look(FakeCluster seen) throws InterruptedException {
+        var counting = (EtcdClient) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {EtcdClient.class}, (_, call, arguments) -> {
+                    tries.incrementAndGet();
+                    return call.invoke(seen, arguments);
+                });
+        writes.addTo(ClusterProbe.look(seen, Duration.ofMillis(1_500)), counting);
+    }
+}
