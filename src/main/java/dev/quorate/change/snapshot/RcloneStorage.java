@@ -57,8 +57,7 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
     public List<KeptSnapshot> snapshots() throws InterruptedException {
         List<KeptSnapshot> snapshots = new ArrayList<>();
         try (WorkDirectory manifests = WorkDirectory.in(home)) {
-            rclone("copy", "--max-depth=1", "--max-size=64k", "--include=*.json", remote, manifests.path())
-                    .orThrow();
+            rclone("copy", "--max-depth=1", "--max-size=64k", "--include=*.json", remote, manifests.path());
             for (KeptSnapshot file : files()) {
                 if (KeptSnapshot.isSnapshot(file.name(), file.size())) {
                     Optional<SnapshotManifest> manifest = manifest(
@@ -79,13 +78,14 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
 
     /** All files, whether they are snapshots or not; none if the directory does not exist. */
     private List<KeptSnapshot> files() throws InterruptedException {
-        CommandResult listing = rclone("lsjson", "--files-only", "--no-mimetype", "--use-server-modtime", remote);
+        CommandResult listing =
+                attempt(command("lsjson", "--files-only", "--no-mimetype", "--use-server-modtime", remote));
         if (listing.status() == NO_DIRECTORY) {
             return List.of();
         }
         try {
             return new ObjectMapper()
-                    .readTree(listing.orThrow().text())
+                    .readTree(succeeded(listing).text())
                     .valueStream()
                     .map(file -> new KeptSnapshot(
                             Path.of(file.path("Name").asText()),
@@ -103,26 +103,24 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
         if (files().stream().noneMatch(file -> file.name().equals(name))) {
             return Optional.empty();
         }
-        return Optional.of(rclone("hashsum", "sha256", "--download", path(name))
-                .orThrow()
-                .text()
-                .split(" ", 2)[0]);
+        return Optional.of(
+                rclone("hashsum", "sha256", "--download", path(name)).text().split(" ", 2)[0]);
     }
 
     @Override
     public Path fetch(String name, Path directory) throws InterruptedException {
-        rclone("copyto", path(name), directory.resolve(name)).orThrow();
+        rclone("copyto", path(name), directory.resolve(name));
         return directory.resolve(name);
     }
 
     @Override
     public void store(Path file, String name) throws InterruptedException {
-        rclone("copyto", "--copy-links", file.toAbsolutePath(), path(name)).orThrow();
+        rclone("copyto", "--copy-links", file.toAbsolutePath(), path(name));
     }
 
     @Override
     public void delete(String name) throws InterruptedException {
-        rclone("deletefile", path(name)).orThrow();
+        rclone("deletefile", path(name));
     }
 
     @Override
@@ -143,16 +141,14 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
 
     private void withNames(List<String> names, ShellCommand command) throws InterruptedException {
         if (!names.isEmpty()) {
-            run(command.withInput(String.join("\n", names).getBytes(StandardCharsets.UTF_8)))
-                    .orThrow();
+            run(command.withInput(String.join("\n", names).getBytes(StandardCharsets.UTF_8)));
         }
     }
 
     /** Stores a small file, which never reaches the disk of this machine. Gives up soon if the storage is silent. */
     public void store(byte[] content, String name) throws InterruptedException {
         run(command("rcat", "--timeout=30s", "--streaming-upload-cutoff=" + (content.length + 1) + "B", path(name))
-                        .withInput(content))
-                .orThrow();
+                .withInput(content));
     }
 
     private String path(String name) {
@@ -172,6 +168,25 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
     }
 
     private CommandResult run(ShellCommand command) throws InterruptedException {
+        return succeeded(attempt(command));
+    }
+
+    private CommandResult succeeded(CommandResult result) {
+        if (result.succeeded()) {
+            return result;
+        }
+        String cause = RcloneLog.cause(result.errorText());
+        throw OperatorException.of(
+                ExitCode.ERROR,
+                "cannot use %s%s: %s"
+                        .formatted(
+                                PREFIX,
+                                remote,
+                                cause.isEmpty() ? "rclone ended with status " + result.status() : cause),
+                "check the storage and the remote's settings: rclone lsf " + ShellCommand.quote(remote));
+    }
+
+    private CommandResult attempt(ShellCommand command) throws InterruptedException {
         CommandResult result = here.run(command);
         if (result.status() == NO_PROGRAM) {
             throw OperatorException.of(

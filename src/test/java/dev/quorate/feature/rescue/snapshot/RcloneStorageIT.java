@@ -1,11 +1,13 @@
 package dev.quorate.feature.rescue.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.backup.SnapshotLocations;
 import dev.quorate.change.snapshot.KeptSnapshot;
@@ -57,5 +59,22 @@ class RcloneStorageIT {
         assertThat(directory.resolve("back/a [1].db")).hasSameBinaryContentAs(file);
         assertThat(directory.resolve("back/a [1].db.json")).exists();
         assertThat(directory.resolve("bucket")).isEmptyDirectory();
+    }
+
+    @Test
+    void namesTheCauseOfAFailureOnce() throws Exception {
+        Assumptions.assumeTrue(
+                here.run(ShellCommand.reads("env", "rclone", "version")).succeeded(), "rclone is not installed");
+        String remote = ":local:" + Files.createFile(directory.resolve("file")).resolve("below");
+        RcloneStorage bucket = new RcloneStorage(here, remote, new QuorateHome(directory.resolve("home")));
+
+        assertThatThrownBy(() -> bucket.store(new byte[1], "piece"))
+                .isInstanceOfSatisfying(OperatorException.class, refused -> {
+                    assertThat(refused.failure().what())
+                            .startsWith("cannot use rclone:" + remote + ": ")
+                            .containsOnlyOnce("not a directory")
+                            .doesNotContain("\n", "Failed to");
+                    assertThat(refused.failure().hint()).contains("rclone lsf");
+                });
     }
 }

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Saves all changes of a cluster to a place until it is interrupted. */
 final class Follower {
@@ -62,13 +64,19 @@ final class Follower {
         }
     }
 
-    /** rclone's messages begin with the time, which does not make them new. */
     private void report(String what) {
-        String kind = what.replaceAll("\\d+", "");
+        String kind = kind(what);
         if (!kind.equals(problem)) {
             tools.note().accept("warning: no changes are saved: " + what + "; trying again");
         }
         problem = kind;
+    }
+
+    /** A message without its times, file names and IDs of requests, which do not make it new. */
+    static String kind(String what) {
+        return Stream.of(what.split("\\s+"))
+                .filter(word -> word.chars().noneMatch(Character::isDigit))
+                .collect(Collectors.joining(" "));
     }
 
     private void follow(FollowTarget target) throws InterruptedException {
