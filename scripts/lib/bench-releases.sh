@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # scripts/bench assigns what is used here
 # One range from two releases of etcd: 3.7 streams it, 3.5 is asked page by page. A practice cluster of each, read in turns.
-# Sourced by scripts/bench, whose functions and variables it uses: root, quorate, work, keys, runs, say, once, middle, fill, row.
+# Sourced by scripts/bench, whose functions and variables it uses: root, quorate, work, keys, runs, say, once, middle, load, row.
 
 readonly releases_old=3.5.30 releases_new=3.7.3
 
@@ -28,7 +28,7 @@ bench_releases() {
     say "writing as many keys to etcd $releases_old and $releases_new"
     for version in "$releases_old" "$releases_new"; do
         release "$version" release_up "$version"
-        release "$version" fill bench "$keys"
+        release "$version" load fill bench 0 "$keys"
         release "$version" once "$quorate" get bench/ --prefix >/dev/null || true
     done
     for _ in $(seq "$runs"); do
