@@ -95,6 +95,7 @@ final class ConsoleReader extends LineReaderImpl {
         setCompleter(new TabCompleter(assistance.completion(), fence, look));
         setHighlighter(new LineHighlighter(assistance.hints(), fence, look));
         behave();
+        CtrlC.bindEverywhere(this);
     }
 
     private void behave() {

@@ -119,6 +119,7 @@ final class TerminalQuestions implements Questions {
                     .build();
             Objects.requireNonNull(reader.getKeyMaps().get(LineReader.MAIN))
                     .bind((Widget) this::ctrlZ, KeyMap.ctrl('Z'));
+            CtrlC.bindEverywhere(reader);
         }
         return reader;
     }

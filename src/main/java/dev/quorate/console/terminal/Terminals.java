@@ -43,6 +43,7 @@ final class Terminals {
     /** Opens the terminal and leaves all signal handlers unchanged. */
     static Terminal openQuietly(Map<String, String> environment) {
         describe(environment.getOrDefault("TERM", "dumb"));
+        CtrlC.withoutSignal();
         try {
             return TerminalBuilder.builder()
                     .name("quorate")
