@@ -1,5 +1,6 @@
 package dev.quorate.change.snapshot;
 
+import dev.quorate.base.failure.Excerpt;
 import java.util.regex.Pattern;
 
 /** Reads why rclone failed. It logs a failure several times, each time over several lines and with the IDs of the request. */
@@ -11,6 +12,9 @@ final class RcloneLog {
             "^Failed to (?:create file system for \"[^\"]*\"|\\w+(?: with \\d+ errors: last error was)?): ");
     private static final Pattern REQUEST_ID = Pattern.compile("(?i), (?:request|host) ?id: [^\\s,]*");
     private static final Pattern ONLY_COUNTS = Pattern.compile("failed to delete \\d+ files$");
+
+    /** A cause may quote the whole answer of a server. */
+    private static final int LONGEST_CAUSE = 500;
 
     private RcloneLog() {}
 
@@ -25,7 +29,7 @@ final class RcloneLog {
                         .strip())
                 .filter(entry -> !entry.isEmpty() && !ONLY_COUNTS.matcher(entry).find())
                 .reduce((_, later) -> later)
-                .map(entry -> OPERATION.matcher(entry).replaceFirst(""))
+                .map(entry -> Excerpt.within(OPERATION.matcher(entry).replaceFirst(""), LONGEST_CAUSE))
                 .orElse("");
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.console.condition;
 
+import dev.quorate.base.failure.Excerpt;
 import dev.quorate.console.line.Word;
 import dev.quorate.kernel.output.Quoting;
 import java.util.Arrays;
@@ -22,7 +23,7 @@ sealed interface Operand {
         /** The text of {@code word}. The value of a variable is shortened if it is long. */
         static String shown(Word word) {
             String text = word.text();
-            return word.data() && text.length() > LONGEST_SHOWN ? text.substring(0, LONGEST_SHOWN) + "..." : text;
+            return word.data() ? Excerpt.of(text, LONGEST_SHOWN) : text;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.quorate.console.terminal;
 
+import dev.quorate.base.failure.Excerpt;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.console.run.Outcome;
 import java.time.Duration;
@@ -124,7 +125,6 @@ final class Foreground {
     }
 
     private String shown() {
-        String first = text.lines().findFirst().orElse("");
-        return first.length() <= 40 ? first : first.substring(0, 40) + "...";
+        return Excerpt.of(text.lines().findFirst().orElse(""), 40);
     }
 }

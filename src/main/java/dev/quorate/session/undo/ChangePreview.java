@@ -1,6 +1,7 @@
 package dev.quorate.session.undo;
 
 import dev.quorate.adapter.etcd.KeyValue;
+import dev.quorate.base.failure.Excerpt;
 import dev.quorate.kernel.output.LineSink;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ final class ChangePreview {
 
         @Override
         public void change(String text) {
-            note.accept(text.length() > LONGEST_LINE ? text.substring(0, LONGEST_LINE) + "..." : text);
+            note.accept(Excerpt.of(text, LONGEST_LINE));
         }
     }
 

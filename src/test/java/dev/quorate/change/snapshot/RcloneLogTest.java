@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The texts are those of rclone 1.60 and 1.73 with MinIO, shortened. */
+/** The logs are those of rclone 1.60 and 1.73 with MinIO, shortened. */
 class RcloneLogTest {
 
     @Test
@@ -43,6 +43,13 @@ class RcloneLogTest {
                         2026/12/26 19:18:39 ERROR : Attempt 1/1 failed with 2 errors and: failed to delete 1 files
                         2026/12/26 19:18:39 Failed to delete with 2 errors: last error was: failed to delete 1 files
                         """)).isEqualTo("a.db: Couldn't delete: AccessDenied");
+    }
+
+    @Test
+    void cutsALongCause() {
+        assertThat(RcloneLog.cause("Failed to copy: Bad Gateway: <html>" + "<p>a proxy's page</p>\n".repeat(5000)))
+                .startsWith("Bad Gateway: <html>")
+                .hasSizeLessThanOrEqualTo(500);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.remote.ssh;
 
+import dev.quorate.base.failure.Excerpt;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -78,7 +79,7 @@ final class ConnectFailure {
         if (words == null) {
             return "the server ended the connection";
         }
-        return words.length() <= LONGEST_REASON ? words : words.substring(0, LONGEST_REASON) + "...";
+        return Excerpt.of(words, LONGEST_REASON);
     }
 
     /** A connect timeout is a ConnectException if the kernel gives up first. */

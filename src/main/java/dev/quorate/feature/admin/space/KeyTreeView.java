@@ -1,6 +1,7 @@
 package dev.quorate.feature.admin.space;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.base.failure.Excerpt;
 import dev.quorate.feature.admin.space.KeyTree.Branch;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.LineSink;
@@ -58,9 +59,8 @@ record KeyTreeView(KeyTree keys) implements TableView {
 
     private static List<String> row(Branch branch, int keyWidth) {
         String indented = "  ".repeat(branch.depth()) + name(branch);
-        String cut = indented.length() > keyWidth ? indented.substring(0, keyWidth - 3) + "..." : indented;
         return List.of(
-                cut,
+                Excerpt.within(indented, keyWidth),
                 String.format(Locale.ROOT, "%,d", branch.group().count()),
                 ByteSize.text(branch.group().bytes()));
     }

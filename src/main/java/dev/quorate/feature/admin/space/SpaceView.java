@@ -1,6 +1,7 @@
 package dev.quorate.feature.admin.space;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.base.failure.Excerpt;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.GoText;
@@ -144,8 +145,7 @@ record SpaceView(SpaceReport report, boolean atTerminal) implements View {
     }
 
     private static String line(Bytes key, String what) {
-        String shown = Quoting.shown(key.unsafeArray());
-        String cut = shown.length() > KEY_WIDTH ? shown.substring(0, KEY_WIDTH - 3) + "..." : shown;
+        String cut = Excerpt.within(Quoting.shown(key.unsafeArray()), KEY_WIDTH);
         return ("  %-" + KEY_WIDTH + "s  %s").formatted(cut, what);
     }
 

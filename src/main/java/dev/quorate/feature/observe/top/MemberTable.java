@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.top;
 
+import dev.quorate.base.failure.Excerpt;
 import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.StyledLine;
 import dev.quorate.kernel.output.Visible;
@@ -95,8 +96,7 @@ final class MemberTable {
     }
 
     private static String shortened(String name) {
-        String visible = Visible.line(name);
-        return visible.length() <= LONGEST_NAME ? visible : visible.substring(0, LONGEST_NAME - 3) + "...";
+        return Excerpt.within(Visible.line(name), LONGEST_NAME);
     }
 
     /** The quota as a bar: what is in use, what a defragmentation would free, and what is left. */

@@ -1,5 +1,6 @@
 package dev.quorate.model.spec.source;
 
+import dev.quorate.base.failure.Excerpt;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.MemberAddress;
 import java.util.ArrayList;
@@ -76,6 +77,6 @@ final class SoundMembers {
     }
 
     static String shortened(String text) {
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "...";
+        return Excerpt.of(text, LONGEST);
     }
 }
