@@ -78,7 +78,6 @@ assessment_rows() {
 
 bench_recovery() {
     hosts_begin || return 0
-    unset "${!ETCDCTL_@}"
     recovery_rows
     assessment_rows
 }

@@ -1,0 +1,25 @@
+# shellcheck shell=bash disable=SC2154 # scripts/bench assigns what is used here
+# Further practice clusters, each in a home of its own. Sourced by scripts/bench, whose variables it uses: quorate, work.
+
+# With the practice cluster of this name: sandbox NAME COMMAND...
+sandbox() {
+    local -x QUORATE_HOME=$work/sandbox-$1
+    local pki=$QUORATE_HOME/clusters/sandbox/pki
+    local -x ETCDCTL_CACERT=$pki/ca.crt ETCDCTL_CERT=$pki/client.crt ETCDCTL_KEY=$pki/client.key ETCDCTL_ENDPOINTS=
+    if [[ -e $QUORATE_HOME/endpoints ]]; then ETCDCTL_ENDPOINTS=$(<"$QUORATE_HOME/endpoints"); fi
+    shift
+    "$@"
+}
+
+sandbox_up() {
+    "$quorate" sandbox up "$@" >/dev/null
+    "$quorate" member list -w simple | awk -F', ' '{ print $5 }' | paste -sd, >"$QUORATE_HOME/endpoints"
+}
+
+sandboxes_end() {
+    local home
+    for home in "$work"/sandbox-*/; do
+        if [[ -d $home ]]; then QUORATE_HOME=$home "$quorate" sandbox down --purge --yes >/dev/null 2>&1 || true; fi
+        rm -rf "$home"
+    done
+}
