@@ -45,7 +45,10 @@ final class KeySource implements CompletionSource {
         });
     }
 
-    /** If all names continue with the same segment, completes the segment after it too, so that one Tab is enough. */
+    /**
+     * If all names continue with the same segment, completes the segment after it too, so that one Tab is enough. Only a
+     * whole list of those is used: nothing is inserted from a partial one, not even the segment that is certain.
+     */
     private Proposals propose(EtcdClient client, String typed, Consumer<List<Proposal>> soFar)
             throws InterruptedException, ExecutionException {
         KnownKeys.KeySample known = knownKeys.of(client);
@@ -53,7 +56,11 @@ final class KeySource implements CompletionSource {
         Proposals found = new KeyScan(client.keys(), Bytes.of(typed), shown).run(known.keys());
         for (int depth = 0; depth < DEEPEST_DESCENT && isOnlyAPart(found); depth++) {
             Bytes part = Bytes.of(found.list().getFirst().value());
-            found = new KeyScan(client.keys(), part, shown).run(known.keys());
+            Proposals below = new KeyScan(client.keys(), part, _ -> {}).run(known.keys());
+            if (!below.all()) {
+                break;
+            }
+            found = below;
         }
         return found;
     }

@@ -98,6 +98,11 @@ class ClusterSourcesIT {
     }
 
     @Test
+    void stopsAtADirectoryThatIsTooBigToList() throws Exception {
+        assertThat(eventually(CompletionKind.KEY, "/registry/pods/ns3")).containsExactly("/registry/pods/ns3/");
+    }
+
+    @Test
     void offersThePresentValueUnlessItIsSecret() {
         Sessions sessions = new Sessions(new Session(Optional.empty(), etcd.settings(), Session.Options.DEFAULT));
         var source = new PresentValueSource(
