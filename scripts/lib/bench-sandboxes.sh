@@ -12,7 +12,7 @@ sandbox() {
 }
 
 sandbox_up() {
-    "$quorate" sandbox up "$@" >/dev/null
+    "$quorate" sandbox up "$@" >"$work/up" 2>&1 || die "sandbox up has failed: $(<"$work/up")"
     "$quorate" member list -w simple | awk -F', ' '{ print $5 }' | paste -sd, >"$QUORATE_HOME/endpoints"
 }
 
