@@ -60,7 +60,7 @@ public final class SteadyLoad {
         PutRequest request = BenchCluster.put("steady/" + number % KEYS, number);
         CompletableFuture<Long> micros = new CompletableFuture<>();
         Runnable send = () -> KVGrpc.newStub(cluster.channel(number)).put(request, new Stopwatch(micros, due));
-        var unused = BenchCluster.LOOP.schedule(send, due - System.nanoTime(), TimeUnit.NANOSECONDS);
+        var _ = BenchCluster.LOOP.schedule(send, due - System.nanoTime(), TimeUnit.NANOSECONDS);
         return micros;
     }
 
