@@ -317,11 +317,12 @@ public final class TerminalDriver implements AutoCloseable {
         return true;
     }
 
-    /** Waits until the program ends; its exit status. */
+    /** Waits until the program ends and its output is shown; its exit status. A child may keep the terminal open. */
     public int awaitExit() throws InterruptedException {
         if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new AssertionError("still running after " + patience.toSeconds() + " s\n" + screen());
         }
+        awaitSilence(POLITE_END);
         return process.exitValue();
     }
 

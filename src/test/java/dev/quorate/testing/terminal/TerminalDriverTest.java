@@ -84,4 +84,16 @@ class TerminalDriverTest {
     private static TerminalDriver.Builder shell(String script) {
         return TerminalDriver.program("sh", "-c", script);
     }
+
+    @Test
+    void allOutputIsShownWhenTheProgramHasEnded() throws Exception {
+        for (int run = 0; run < 5; run++) {
+            try (TerminalDriver terminal =
+                    TerminalDriver.program("seq", "20000").start()) {
+                assertThat(terminal.awaitExit()).isZero();
+
+                assertThat(terminal.transcript().lines().count()).isEqualTo(20_000);
+            }
+        }
+    }
 }
