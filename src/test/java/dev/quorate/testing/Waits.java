@@ -1,6 +1,9 @@
 package dev.quorate.testing;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
@@ -17,5 +20,33 @@ public final class Waits {
                 .pollInterval(Duration.ofMillis(20))
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions();
+    }
+
+    /** Waits for something that {@code child} does, and fails as soon as the child has exited without doing it. */
+    public static ConditionFactory await(Process child) {
+        return await("process " + child.pid(), child);
+    }
+
+    /** @see #await(Process) */
+    public static ConditionFactory await(String what, Process child) {
+        return await(
+                what,
+                () -> child.isAlive() ? Optional.empty() : Optional.of("exited with status " + child.exitValue()));
+    }
+
+    /**
+     * Waits for something that other work does. The condition is tested once more after that work has stopped, because its last act
+     * may have fulfilled it.
+     *
+     * @param stopped how the work stopped; empty while it runs
+     */
+    public static ConditionFactory await(String what, Supplier<Optional<String>> stopped) {
+        var seen = new AtomicReference<Optional<String>>(Optional.empty());
+        return await(what).failFast(() -> {
+            Optional<String> before = seen.getAndSet(stopped.get());
+            if (before.isPresent()) {
+                throw new AssertionError("waited for " + what + ", but the child " + before.get());
+            }
+        });
     }
 }
