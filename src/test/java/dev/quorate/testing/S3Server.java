@@ -46,7 +46,7 @@ public final class S3Server implements AutoCloseable {
                 .redirectOutput(home.resolve("s3.log").toFile())
                 .start();
         try {
-            Waits.await("MinIO")
+            Waits.await("MinIO", process)
                     .ignoreException(ConnectException.class)
                     .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
             rclone("mkdir", "s3:backups");
@@ -61,7 +61,7 @@ public final class S3Server implements AutoCloseable {
         Path cache = EtcdBinaries.etcd(EtcdBinaries.V3_5).resolve("../../..").normalize();
         Assumptions.assumeTrue(
                 Files.isExecutable(cache.resolve("minio/minio")), "MinIO is missing: scripts/dev/fetch-minio");
-        Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/rclone")), "rclone is not installed");
+        Tools.require("rclone");
         return cache.resolve("minio/minio");
     }
 

@@ -3,12 +3,11 @@ package dev.quorate.testing.etcd;
 import dev.quorate.base.environment.UserHome;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.opentest4j.TestAbortedException;
 
 /**
  * Finds etcd's programs in {@code $QUORATE_ETCD_HOME/VERSION}, or where {@code scripts/fetch-etcd} puts them: below
- * {@code ${QUORATE_CACHE:-~/.cache/quorate}/etcd}.
+ * {@code ${QUORATE_CACHE:-~/.cache/quorate}/etcd}. A test that asks for a missing program is skipped.
  */
 public final class EtcdBinaries {
 
@@ -17,9 +16,6 @@ public final class EtcdBinaries {
     public static final String V3_5 = "3.5.30";
     public static final String V3_6 = "3.6.16";
     public static final String V3_7 = "3.7.3";
-
-    /** Everyone can have these; a test of any other is skipped where it is missing. */
-    private static final List<String> PACKAGED = List.of(V3_4, V3_5_OLD, V3_5);
 
     private EtcdBinaries() {}
 
@@ -44,11 +40,7 @@ public final class EtcdBinaries {
     private static Path program(String version, String name) {
         Path program = home().resolve(version).resolve(name);
         if (!Files.isExecutable(program)) {
-            if (!PACKAGED.contains(version)) {
-                throw new TestAbortedException("there is no etcd " + version + " here");
-            }
-            throw new IllegalStateException(
-                    "no " + name + " " + version + " at " + program + ": run scripts/fetch-etcd");
+            throw new TestAbortedException("there is no " + name + " " + version + " (see scripts/fetch-etcd)");
         }
         return program;
     }

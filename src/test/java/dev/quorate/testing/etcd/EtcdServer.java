@@ -184,7 +184,7 @@ public final class EtcdServer {
     }
 
     private void signal(String signal) {
-        Shell.run(directory, List.of("kill", "-" + signal, Long.toString(pid())));
+        Shell.run(directory, List.of("sh", "-c", "kill -" + signal + " " + pid()));
     }
 
     private Process running() {

@@ -3,10 +3,10 @@ package dev.quorate.testing.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quorate.testing.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /** Delays every {@code fdatasync} of a running process, by strace, until it is closed. */
 public final class SlowDisk implements AutoCloseable {
@@ -19,9 +19,10 @@ public final class SlowDisk implements AutoCloseable {
      * @param delay with its unit: {@code 600ms}
      */
     public SlowDisk(long pid, String delay) throws IOException {
-        assumeTrue(mayTrace(), "a slow disk needs strace, and the right to trace a process that it did not start");
+        Path strace = Tools.require("strace");
+        assumeTrue(mayTrace(), "a slow disk needs the right to trace a process that it did not start");
         tracer = new ProcessBuilder(
-                        "strace",
+                        strace.toString(),
                         "-f",
                         "-o/dev/null",
                         "-etrace=fdatasync",
@@ -35,9 +36,7 @@ public final class SlowDisk implements AutoCloseable {
         Path scope = Path.of("/proc/sys/kernel/yama/ptrace_scope");
         boolean restricted =
                 Files.exists(scope) && !Files.readAllLines(scope).getFirst().equals("0");
-        return Stream.of(System.getenv("PATH").split(":"))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, "strace")))
-                && (!restricted || System.getProperty("user.name").equals("root"));
+        return !restricted || System.getProperty("user.name").equals("root");
     }
 
     @Override

@@ -1,24 +1,20 @@
 package dev.quorate.testing.hosts;
 
-import dev.quorate.base.environment.UserHome;
 import dev.quorate.testing.TestPorts;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * A real OpenSSH server of its own on a loopback address and a free port, for logins that need no whole host. It lets in who
  * runs the tests, by the keys it is told of; as root it has its own list of users too, of whom {@value #GUEST} has a password.
- * The program is the installed one or what {@code scripts/dev/fetch-sshd} fetched; without it, tests are skipped.
+ * Without the program, tests are skipped.
  */
 public final class OpenSshServer implements AutoCloseable {
 
@@ -51,8 +47,8 @@ public final class OpenSshServer implements AutoCloseable {
      * @param settings lines of {@code sshd_config} that count before the usual ones
      */
     public static OpenSshServer start(Path folder, String... settings) throws IOException, InterruptedException {
-        Path program =
-                program().orElseGet(() -> Assumptions.abort("no OpenSSH server is here: scripts/dev/fetch-sshd"));
+        Path program = Tools.require("sshd");
+        Tools.require("ssh-keygen");
         Files.createDirectories(folder);
         int port = TestPorts.next(ADDRESS);
         configure(folder, port, settings);
@@ -66,7 +62,6 @@ public final class OpenSshServer implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile());
-        libraries(program).ifPresent(path -> builder.environment().put("LD_LIBRARY_PATH", path.toString()));
         OpenSshServer server = new OpenSshServer(folder, port, builder.start());
         server.awaitListening();
         return server;
@@ -184,31 +179,5 @@ public final class OpenSshServer implements AutoCloseable {
 
     private static Path hostKey(Path folder, String name) {
         return folder.resolve("host_" + name);
-    }
-
-    private static Optional<Path> program() {
-        return Stream.of(Path.of("/usr/sbin/sshd"), cache().resolve("usr/sbin/sshd"))
-                .filter(Files::isExecutable)
-                .findFirst();
-    }
-
-    private static Path cache() {
-        String told = System.getenv("QUORATE_CACHE");
-        Path cache = told == null ? UserHome.ofThisProcess().resolve(".cache/quorate") : Path.of(told);
-        return cache.resolve("openssh");
-    }
-
-    /** What was fetched has its libraries beside it. */
-    private static Optional<Path> libraries(Path program) {
-        if (!program.startsWith(cache())) {
-            return Optional.empty();
-        }
-        try (Stream<Path> files = Files.walk(cache())) {
-            return files.filter(file -> file.getFileName().toString().equals("libwrap.so.0"))
-                    .findFirst()
-                    .map(Path::getParent);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }
