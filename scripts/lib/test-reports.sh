@@ -28,3 +28,34 @@ totals() {
         { tests += $2; failed += $3; skipped += $4; if ($3 > 0) names = names "   failed: " $5 "\n" }
         END { printf "== %-12s %4d run, %d failed, %d skipped\n%s", kind ":", tests - skipped, failed, skipped, names; exit failed > 0 }'
 }
+
+# Prints "CLASS<tab>REASON" for each skipped test.
+skipped_tests() {
+    cat "$root"/target/*-reports/not-run 2>/dev/null || true
+    { find "$root"/target/*-reports -name 'TEST-*.xml' -exec cat {} + 2>/dev/null || true; } | awk '
+        function value(name) {
+            return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : ""
+        }
+        /^<testsuite / { class = value("name"); sub(/.*\./, "", class) }
+        /^ *<skipped[ \/>]/ {
+            reason = value("message")
+            if (reason == "" && match($0, /CDATA\[/)) reason = substr($0, RSTART + RLENGTH)
+            sub(/^.*TestAbortedException: /, "", reason); sub(/^Assumption failed: /, "", reason); sub(/(&#10;|]]>).*/, "", reason)
+            gsub(/&quot;/, "\"", reason); gsub(/&apos;/, "\047", reason)
+            print class "\t" (reason == "" ? "no reason given" : reason)
+        }'
+}
+
+# Lists the reasons for which tests were skipped, each with its classes; fails if there is one.
+report_skipped() {
+    skipped_tests | LC_ALL=C sort | uniq -c | awk -F'\t' '
+        {
+            count = $1 + 0; class = $1; sub(/^ *[0-9]+ /, "", class)
+            if (!($2 in classes)) reasons[++kinds] = $2
+            classes[$2] = classes[$2] (classes[$2] == "" ? "" : ", ") class (count > 1 ? " (" count ")" : "")
+        }
+        END {
+            for (i = 1; i <= kinds; i++) printf "== Skipped: %s\n   %s\n", reasons[i], classes[reasons[i]]
+            exit kinds > 0
+        }'
+}
