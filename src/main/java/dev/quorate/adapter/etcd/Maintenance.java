@@ -2,6 +2,7 @@ package dev.quorate.adapter.etcd;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 
 /** Maintenance calls, to one member at its endpoint or to the cluster through any member. */
 public interface Maintenance {
@@ -10,6 +11,11 @@ public interface Maintenance {
 
     /** @param revision to hash up to, 0 for the newest */
     HashKv hashKv(Endpoint endpoint, long revision);
+
+    /** Like {@link #hashKv(Endpoint, long)}, with {@code timeout} in place of the client's command timeout, if it has one. */
+    default HashKv hashKv(Endpoint endpoint, long revision, Duration timeout) {
+        return hashKv(endpoint, revision);
+    }
 
     AlarmList alarms();
 

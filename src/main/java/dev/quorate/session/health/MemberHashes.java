@@ -3,75 +3,62 @@ package dev.quorate.session.health;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.HashKv;
-import dev.quorate.session.EndpointQuery;
-import dev.quorate.session.Reply;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The hashes of the members' key history at one revision. Hashes are comparable only between members of one cluster that
- * have compacted the same revision, so the largest such group is kept.
+ * The hashes of the members' key history at one revision, and the members that could not be compared.
  *
- * @param hashes of the members that can be compared, each member once
+ * @param hashes of the members whose hashes are comparable, each member once
  */
-public record MemberHashes(long revision, Map<Endpoint, Integer> hashes, RevisionGap gap) {
+public record MemberHashes(
+        long revision, Map<Endpoint, Integer> hashes, RevisionGap gap, List<UncomparedMember> uncompared) {
 
-    public static final MemberHashes NONE = new MemberHashes(0, Map.of(), RevisionGap.NONE);
+    /** No member was asked. */
+    public static final MemberHashes NONE = new MemberHashes(
+            0,
+            Map.of(),
+            RevisionGap.NONE,
+            List.of(new UncomparedMember("the members", UncomparedMember.Reason.NOT_ASKED, "not asked")));
+
+    public MemberHashes {
+        uncompared = List.copyOf(uncompared);
+    }
+
+    /** The result of a comparison that included every member. */
+    public MemberHashes(long revision, Map<Endpoint, Integer> hashes, RevisionGap gap) {
+        this(revision, hashes, gap, List.of());
+    }
 
     /**
-     * Asks the members for their hash at the newest revision that all of them have. Each reads its whole database for it.
+     * Asks the members for their hash at the newest revision that all of them have. Each member reads its whole database for
+     * this, so the deadline grows with the size of the database. The command timeout of {@code client} does not apply.
      *
-     * @param deadline members that fail or take longer are left out
+     * @param atLeast how long to wait even for a small database
      */
-    public static MemberHashes of(EtcdClient client, Map<Endpoint, EndpointStatus> members, Duration deadline)
+    public static MemberHashes of(EtcdClient client, List<MemberState> members, Duration atLeast)
             throws InterruptedException {
-        Map<Long, Endpoint> endpoints = new LinkedHashMap<>();
-        members.forEach(
-                (endpoint, status) -> endpoints.putIfAbsent(status.header().memberId(), endpoint));
-        if (endpoints.size() < 2) {
-            return NONE;
-        }
-        long revision = members.values().stream()
-                .mapToLong(status -> status.header().revision())
-                .min()
-                .orElseThrow();
-        List<Reply<HashKv>> replies = EndpointQuery.ask(
-                List.copyOf(endpoints.values()),
-                deadline,
-                endpoint -> client.maintenance().hashKv(endpoint, revision));
-        Map<Endpoint, EndpointStatus> distinct = new LinkedHashMap<>(members);
-        distinct.keySet().retainAll(endpoints.values());
-        return new MemberHashes(revision, comparable(replies), RevisionGap.of(client, distinct));
+        HashQuery query = new HashQuery(client);
+        members.forEach(query::add);
+        return query.run(atLeast);
     }
 
-    /** Like {@link #of(EtcdClient, Map, Duration)}, for those of {@code members} that are healthy. */
-    public static MemberHashes of(EtcdClient client, List<MemberState> members, Duration deadline)
+    /** Like {@link #of(EtcdClient, List, Duration)}, for members that are known only by their endpoints. */
+    public static MemberHashes of(EtcdClient client, Map<Endpoint, EndpointStatus> members, Duration atLeast)
             throws InterruptedException {
-        Map<Endpoint, EndpointStatus> statuses = new LinkedHashMap<>();
-        members.stream()
-                .filter(MemberState::healthy)
-                .forEach(member -> statuses.put(
-                        member.endpoint().orElseThrow(), member.status().orElseThrow()));
-        return of(client, statuses, deadline);
+        HashQuery query = new HashQuery(client);
+        members.forEach((endpoint, status) -> query.add(endpoint.text(), endpoint, status));
+        return query.run(atLeast);
     }
 
-    private static Map<Endpoint, Integer> comparable(List<Reply<HashKv>> replies) {
-        record Group(long cluster, long compacted) {}
-        Map<Group, Map<Endpoint, Integer>> groups = new LinkedHashMap<>();
-        for (Reply<HashKv> reply : replies) {
-            reply.value()
-                    .ifPresent(hash -> groups.computeIfAbsent(
-                                    new Group(hash.header().clusterId(), hash.compactRevision()),
-                                    _ -> new LinkedHashMap<>())
-                            .put(reply.endpoint(), hash.hash()));
+    public HashVerdict verdict() {
+        if (differ()) {
+            return new HashVerdict.Different(differingRevision(), outvoted());
         }
-        return groups.values().stream().max(Comparator.comparingInt(Map::size)).orElse(Map.of());
+        return uncompared.isEmpty() ? new HashVerdict.Same() : new HashVerdict.NotCompared(uncompared);
     }
 
     /** Whether any two members have different data. */

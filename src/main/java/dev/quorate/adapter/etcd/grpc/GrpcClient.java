@@ -19,6 +19,7 @@ import java.util.Optional;
 final class GrpcClient implements EtcdClient {
 
     private final List<Endpoint> endpoints;
+    private final EtcdSettings settings;
     private final Channels channels;
     private final Calls calls;
     private final EndpointChoice choice;
@@ -26,6 +27,7 @@ final class GrpcClient implements EtcdClient {
 
     GrpcClient(EtcdSettings settings, EndpointChoice choice) {
         endpoints = settings.endpoints();
+        this.settings = settings;
         channels = new Channels(settings);
         calls = new Calls(
                 endpoints,
@@ -39,6 +41,7 @@ final class GrpcClient implements EtcdClient {
 
     private GrpcClient(GrpcClient parent, Endpoint endpoint) {
         endpoints = List.of(endpoint);
+        settings = parent.settings;
         channels = parent.channels;
         calls = parent.calls.at(endpoint);
         choice = parent.choice;
@@ -72,7 +75,12 @@ final class GrpcClient implements EtcdClient {
 
     @Override
     public Maintenance maintenance() {
-        return new GrpcMaintenance(calls);
+        return new GrpcMaintenance(calls, this::callsWithin);
+    }
+
+    private Calls callsWithin(Duration timeout) {
+        var timeouts = new EtcdSettings.Timeouts(calls.dialTimeout(), timeout);
+        return new Calls(endpoints, channels, calls.authentication(), settings.withTimeouts(timeouts), choice);
     }
 
     @Override

@@ -25,9 +25,11 @@ import io.etcd.jetcd.api.DefragmentResponse;
 import io.etcd.jetcd.api.MoveLeaderRequest;
 import io.etcd.jetcd.api.MoveLeaderResponse;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The Maintenance service. */
 final class GrpcMaintenance implements Maintenance {
@@ -52,9 +54,11 @@ final class GrpcMaintenance implements Maintenance {
             Rpc.write(MaintenanceGrpc.getDowngradeMethod()).since("3.5", "downgrade");
 
     private final Calls calls;
+    private final Function<Duration, Calls> withTimeout;
 
-    GrpcMaintenance(Calls calls) {
+    GrpcMaintenance(Calls calls, Function<Duration, Calls> withTimeout) {
         this.calls = calls;
+        this.withTimeout = withTimeout;
     }
 
     @Override
@@ -85,8 +89,13 @@ final class GrpcMaintenance implements Maintenance {
 
     @Override
     public HashKv hashKv(Endpoint endpoint, long revision) {
+        return hashKv(endpoint, revision, calls.commandTimeout());
+    }
+
+    @Override
+    public HashKv hashKv(Endpoint endpoint, long revision, Duration timeout) {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
-        HashKVResponse hash = calls.at(endpoint).call(HASH_KV, request);
+        HashKVResponse hash = withTimeout.apply(timeout).at(endpoint).call(HASH_KV, request);
         return new HashKv(
                 Responses.header(hash.getHeader()), hash.getHash(), hash.getCompactRevision(), hash.getHashRevision());
     }
