@@ -5,6 +5,7 @@ import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.FormerAuthorities;
 import dev.quorate.model.pki.PkiStore;
@@ -39,13 +40,8 @@ public record CheckAuthority(
     }
 
     @Override
-    public String title() {
-        return "check CA";
-    }
-
-    @Override
-    public String target() {
-        return cluster;
+    public StepLabel label() {
+        return new StepLabel("check CA", cluster);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
@@ -20,13 +21,8 @@ import java.util.Optional;
 public record CheckCertificates(NodeLayout layout, Clock clock) implements CheckStep {
 
     @Override
-    public String title() {
-        return "check certificates";
-    }
-
-    @Override
-    public String target() {
-        return layout.host().name();
+    public StepLabel label() {
+        return new StepLabel("check certificates", layout.host().name());
     }
 
     @Override

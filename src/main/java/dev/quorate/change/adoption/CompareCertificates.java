@@ -10,6 +10,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.CertificateFile;
 import dev.quorate.model.spec.CertificatesSpec;
@@ -36,13 +37,8 @@ public record CompareCertificates(NodeLayout layout, Clock clock) implements Ste
     private static final int OTHERS = 0007;
 
     @Override
-    public String title() {
-        return "compare certificates";
-    }
-
-    @Override
-    public String target() {
-        return layout.host().name();
+    public StepLabel label() {
+        return new StepLabel("compare certificates", layout.host().name());
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.FormerAuthorities;
 import dev.quorate.model.pki.PkiStore;
@@ -121,13 +122,8 @@ public record AddAuthority(String name) implements ClusterOperation {
         }
 
         @Override
-        public String title() {
-            return "check certificates";
-        }
-
-        @Override
-        public String target() {
-            return cluster.spec().name();
+        public StepLabel label() {
+            return new StepLabel("check certificates", cluster.spec().name());
         }
 
         @Override

@@ -9,6 +9,7 @@ import dev.quorate.base.time.Polling;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.step.certificate.HostCertificates;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterCertificates.Pair;
@@ -31,13 +32,8 @@ record CheckServed(HostCertificates files, Polling patience) implements Step {
     private record Port(String name, Endpoint endpoint, Certificate expected) {}
 
     @Override
-    public String title() {
-        return "check served certificates";
-    }
-
-    @Override
-    public String target() {
-        return files.layout().member().name();
+    public StepLabel label() {
+        return new StepLabel("check served certificates", files.layout().member().name());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.quorate.adapter.x509.Subject;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.FormerAuthorities;
 import dev.quorate.model.spec.ClusterAuthority;
@@ -31,13 +32,8 @@ record CreateAuthority(OperationContext cluster, ClusterAuthority authority, Lis
     }
 
     @Override
-    public String title() {
-        return "create " + authority.word();
-    }
-
-    @Override
-    public String target() {
-        return cluster.spec().name();
+    public StepLabel label() {
+        return new StepLabel("create " + authority.word(), cluster.spec().name());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.quorate.change.certificate;
 
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -13,6 +14,11 @@ import java.util.function.BooleanSupplier;
  */
 public record StoreStep(String title, String target, String change, BooleanSupplier done, Runnable work)
         implements Step {
+
+    @Override
+    public StepLabel label() {
+        return new StepLabel(title, target);
+    }
 
     @Override
     public StepState inspect() {

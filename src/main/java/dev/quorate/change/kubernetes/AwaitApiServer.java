@@ -1,6 +1,7 @@
 package dev.quorate.change.kubernetes;
 
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 
 /** Waits until an API server is ready, and its controller manager and scheduler run. */
@@ -13,13 +14,8 @@ final class AwaitApiServer implements Step {
     }
 
     @Override
-    public String title() {
-        return "await API server";
-    }
-
-    @Override
-    public String target() {
-        return pods.name();
+    public StepLabel label() {
+        return new StepLabel("await API server", pods.name());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.KubeadmJob;
 import java.nio.file.Path;
@@ -20,13 +21,8 @@ record CopyLogin(OperationContext cluster) implements Step {
     private static final KubeadmCertificate COPIED = KubeadmCertificate.HEALTH_CHECK;
 
     @Override
-    public String title() {
-        return "copy client certificate";
-    }
-
-    @Override
-    public String target() {
-        return cluster.spec().name();
+    public StepLabel label() {
+        return new StepLabel("copy client certificate", cluster.spec().name());
     }
 
     @Override

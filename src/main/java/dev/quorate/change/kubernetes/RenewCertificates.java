@@ -6,6 +6,7 @@ import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.KubeadmJob;
 import java.nio.file.Path;
@@ -39,13 +40,8 @@ final class RenewCertificates implements Step {
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return layout.member().name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, layout.member().name());
     }
 
     /** Whether the last inspection found something left to do. */

@@ -2,6 +2,7 @@ package dev.quorate.change.kubernetes;
 
 import dev.quorate.base.time.Polling;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 
 /** Restarts an API server with its controller manager and scheduler, or starts them if they are stopped. */
@@ -16,13 +17,8 @@ final class RestartApiServer implements Step {
     }
 
     @Override
-    public String title() {
-        return "restart API server";
-    }
-
-    @Override
-    public String target() {
-        return pods.name();
+    public StepLabel label() {
+        return new StepLabel("restart API server", pods.name());
     }
 
     @Override

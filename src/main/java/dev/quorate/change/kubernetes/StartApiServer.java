@@ -1,19 +1,15 @@
 package dev.quorate.change.kubernetes;
 
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
 /** Starts what {@link StopApiServer} has stopped. */
 record StartApiServer(ControlPlane pods) implements Step {
     @Override
-    public String title() {
-        return "start API server";
-    }
-
-    @Override
-    public String target() {
-        return pods.name();
+    public StepLabel label() {
+        return new StepLabel("start API server", pods.name());
     }
 
     @Override

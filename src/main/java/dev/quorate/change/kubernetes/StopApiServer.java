@@ -2,6 +2,7 @@ package dev.quorate.change.kubernetes;
 
 import dev.quorate.base.time.Polling;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
@@ -12,13 +13,8 @@ import java.util.List;
  */
 record StopApiServer(ControlPlane pods, Polling.Condition replaced) implements Step {
     @Override
-    public String title() {
-        return "stop API server";
-    }
-
-    @Override
-    public String target() {
-        return pods.name();
+    public StepLabel label() {
+        return new StepLabel("stop API server", pods.name());
     }
 
     @Override

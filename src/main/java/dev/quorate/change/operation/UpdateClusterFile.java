@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.change.node.TextDifference;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,13 +13,8 @@ import java.nio.file.Path;
 record UpdateClusterFile(Host here, Path file, String text) implements Step {
 
     @Override
-    public String title() {
-        return "update cluster file";
-    }
-
-    @Override
-    public String target() {
-        return here.name();
+    public StepLabel label() {
+        return new StepLabel("update cluster file", here.name());
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.snapshot.WorkDirectory;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,13 +20,8 @@ public record InstallFollower(FollowerLayout layout, QuoratePackage source, Host
     private static final ShellScript INSTALL = ShellScript.file("install-follower", "install Quorate");
 
     @Override
-    public String title() {
-        return "install Quorate";
-    }
-
-    @Override
-    public String target() {
-        return layout.host().name();
+    public StepLabel label() {
+        return new StepLabel("install Quorate", layout.host().name());
     }
 
     @Override

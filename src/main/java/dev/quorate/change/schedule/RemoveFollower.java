@@ -3,6 +3,7 @@ package dev.quorate.change.schedule;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,13 +13,8 @@ import java.util.Set;
 public record RemoveFollower(FollowerLayout layout) implements Step {
 
     @Override
-    public String title() {
-        return "remove follower";
-    }
-
-    @Override
-    public String target() {
-        return layout.host().name();
+    public StepLabel label() {
+        return new StepLabel("remove follower", layout.host().name());
     }
 
     @Override

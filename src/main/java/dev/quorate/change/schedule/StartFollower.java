@@ -7,6 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.time.Duration;
 import java.util.List;
@@ -18,13 +19,8 @@ public record StartFollower(WriteFollower files, InstallFollower program) implem
             new Polling(Sleeper.real(), TestSchedule.LIMIT, Duration.ofMillis(500));
 
     @Override
-    public String title() {
-        return "start follower";
-    }
-
-    @Override
-    public String target() {
-        return files.target();
+    public StepLabel label() {
+        return new StepLabel("start follower", files.target());
     }
 
     @Override

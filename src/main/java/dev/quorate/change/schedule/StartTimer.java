@@ -2,6 +2,7 @@ package dev.quorate.change.schedule;
 
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
@@ -9,13 +10,8 @@ import java.util.List;
 public record StartTimer(ScheduleLayout layout) implements Step {
 
     @Override
-    public String title() {
-        return "start timer";
-    }
-
-    @Override
-    public String target() {
-        return layout.host().name();
+    public StepLabel label() {
+        return new StepLabel("start timer", layout.host().name());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.time.Duration;
 import java.util.List;
@@ -18,13 +19,8 @@ public record TestSchedule(WriteSchedule files) implements Step {
     static final Duration LIMIT = Duration.ofHours(2);
 
     @Override
-    public String title() {
-        return "save first snapshot";
-    }
-
-    @Override
-    public String target() {
-        return files.target();
+    public StepLabel label() {
+        return new StepLabel("save first snapshot", files.target());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.quorate.change.schedule;
 
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
@@ -8,13 +9,8 @@ import java.util.List;
 public record WriteSchedule(ScheduleLayout layout, SnapshotSchedule schedule) implements Step {
 
     @Override
-    public String title() {
-        return "write snapshot schedule";
-    }
-
-    @Override
-    public String target() {
-        return layout.host().name();
+    public StepLabel label() {
+        return new StepLabel("write snapshot schedule", layout.host().name());
     }
 
     @Override

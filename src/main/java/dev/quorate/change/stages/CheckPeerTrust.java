@@ -5,6 +5,7 @@ import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.TlsMode;
@@ -30,13 +31,8 @@ public record CheckPeerTrust(NodeLayout member) implements CheckStep {
     }
 
     @Override
-    public String title() {
-        return "check trusted CAs";
-    }
-
-    @Override
-    public String target() {
-        return member.member().name();
+    public StepLabel label() {
+        return new StepLabel("check trusted CAs", member.member().name());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.StartGuard;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
 import java.util.List;
@@ -20,13 +21,8 @@ import java.util.Optional;
  */
 record CheckRecord(OperationContext cluster, boolean anew) implements CheckStep {
     @Override
-    public String title() {
-        return "check records";
-    }
-
-    @Override
-    public String target() {
-        return cluster.spec().name();
+    public StepLabel label() {
+        return new StepLabel("check records", cluster.spec().name());
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.quorate.change.step.member.StopMember;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.NodeSpec;
@@ -74,13 +75,8 @@ public final class FenceMember implements Step {
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return member.name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, member.name());
     }
 
     public LeftOutMember member() {

@@ -2,6 +2,7 @@ package dev.quorate.change.stages;
 
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 
 /**
@@ -15,8 +16,8 @@ record PrepareProgram(Step installed, Step aside) implements ForwardingStep {
     static final String TITLE = "prepare binaries";
 
     @Override
-    public String title() {
-        return TITLE;
+    public StepLabel label() {
+        return new StepLabel(TITLE, wrapped().target());
     }
 
     @Override

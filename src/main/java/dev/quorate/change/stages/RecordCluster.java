@@ -8,6 +8,7 @@ import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.AwaitHealthy;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.LinkedHashMap;
@@ -49,13 +50,8 @@ public final class RecordCluster extends InformedStep<RecordCluster.Found> {
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return cluster.spec().name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, cluster.spec().name());
     }
 
     @Override

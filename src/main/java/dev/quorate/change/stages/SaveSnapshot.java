@@ -8,6 +8,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,13 +42,8 @@ public record SaveSnapshot(Host here, Path file, RunningCluster from, SnapshotTa
     }
 
     @Override
-    public String title() {
-        return "save snapshot";
-    }
-
-    @Override
-    public String target() {
-        return from.name();
+    public StepLabel label() {
+        return new StepLabel("save snapshot", from.name());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.change.stages;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +28,8 @@ public record SwitchMember(String title, String member, List<? extends Step> fil
     }
 
     @Override
-    public String target() {
-        return member;
+    public StepLabel label() {
+        return new StepLabel(title, member);
     }
 
     /** Inspects the files first: they determine why the member must be restarted. */

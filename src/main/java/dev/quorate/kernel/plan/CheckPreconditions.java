@@ -21,8 +21,8 @@ public record CheckPreconditions(String target, List<Stage> later) implements Ch
     }
 
     @Override
-    public String title() {
-        return "check preconditions";
+    public StepLabel label() {
+        return new StepLabel("check preconditions", target);
     }
 
     @Override

@@ -19,7 +19,7 @@ public final class Deferred implements ForwardingStep {
     }
 
     /** Stands for the step until it can be built. */
-    private record Placeholder(String title, String target, String earlier, List<String> foreseen) implements Step {
+    private record Placeholder(StepLabel label, String earlier, List<String> foreseen) implements Step {
 
         @Override
         public StepState inspect() {
@@ -28,7 +28,7 @@ public final class Deferred implements ForwardingStep {
 
         @Override
         public void apply() {
-            throw new IllegalStateException(title + " came before " + earlier);
+            throw new IllegalStateException(title() + " came before " + earlier);
         }
     }
 
@@ -38,7 +38,7 @@ public final class Deferred implements ForwardingStep {
      * @param making builds the step again for each inspection; returns nothing while it is too early
      */
     public Deferred(String title, String target, String earlier, List<String> foreseen, Making making) {
-        this.placeholder = new Placeholder(title, target, earlier, List.copyOf(foreseen));
+        this.placeholder = new Placeholder(new StepLabel(title, target), earlier, List.copyOf(foreseen));
         this.making = making;
         this.made = placeholder;
     }
@@ -62,13 +62,8 @@ public final class Deferred implements ForwardingStep {
     }
 
     @Override
-    public String title() {
-        return placeholder.title();
-    }
-
-    @Override
-    public String target() {
-        return placeholder.target();
+    public StepLabel label() {
+        return placeholder.label();
     }
 
     @Override

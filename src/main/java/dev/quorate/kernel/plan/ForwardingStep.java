@@ -9,13 +9,8 @@ public interface ForwardingStep extends Step {
     Step wrapped();
 
     @Override
-    default String title() {
-        return wrapped().title();
-    }
-
-    @Override
-    default String target() {
-        return wrapped().target();
+    default StepLabel label() {
+        return wrapped().label();
     }
 
     @Override

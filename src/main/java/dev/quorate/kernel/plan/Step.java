@@ -11,11 +11,18 @@ import java.util.Optional;
  */
 public interface Step {
 
-    /** What the step does, as an imperative: {@code write node configuration}. The same for all targets. */
-    String title();
+    /** What the step does, and to which target. */
+    StepLabel label();
 
-    /** The name of the host, member or cluster that it changes. */
-    String target();
+    /** The title of the {@link #label}. Do not override it: a {@link ForwardingStep} forwards only the label. */
+    default String title() {
+        return label().title();
+    }
+
+    /** The target of the {@link #label}. Do not override it either. */
+    default String target() {
+        return label().target();
+    }
 
     /** Inspects the target. Must never change anything. */
     StepState inspect() throws InterruptedException;

@@ -9,6 +9,7 @@ import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanRunner;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -26,6 +27,11 @@ class DriftViewTest {
 
     private record Found(String title, String target, StepState state, boolean changes, boolean exposesSecrets)
             implements Step {
+
+    @Override
+    public StepLabel label() {
+        return new StepLabel(title, target);
+    }
         static Found of(String title, String target, StepState state) {
             return new Found(title, target, state, true, false);
         }

@@ -14,6 +14,7 @@ import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanRunner;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -34,6 +35,11 @@ class PlanViewTest {
                     NodeSpec.of("etcd10", "10.0.0.10"))));
 
     private record Found(String title, String target, StepState state) implements Step {
+
+    @Override
+    public StepLabel label() {
+        return new StepLabel(title, target);
+    }
         @Override
         public StepState inspect() {
             return state;
@@ -163,13 +169,8 @@ class PlanViewTest {
     void theCauseComesFirstThenWhatIsRefused() {
         Step blind = new Step() {
             @Override
-            public String title() {
-                return "connect to host";
-            }
-
-            @Override
-            public String target() {
-                return "etcd3";
+            public StepLabel label() {
+                return new StepLabel("connect to host", "etcd3");
             }
 
             @Override

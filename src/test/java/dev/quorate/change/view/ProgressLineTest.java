@@ -11,6 +11,7 @@ import dev.quorate.kernel.plan.PlanProgress;
 import dev.quorate.kernel.plan.PlanRunner;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.MovableClock;
 import java.time.Duration;
@@ -37,13 +38,8 @@ class ProgressLineTest {
         }
 
         @Override
-        public String title() {
-            return title;
-        }
-
-        @Override
-        public String target() {
-            return "etcd1";
+        public StepLabel label() {
+            return new StepLabel(title, "etcd1");
         }
 
         @Override

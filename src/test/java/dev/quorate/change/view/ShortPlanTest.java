@@ -15,6 +15,7 @@ import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanRunner;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.Lines;
@@ -32,6 +33,11 @@ class ShortPlanTest {
     private static final Risk RISK = new Risk.Loss("etcd1 leaves", "etcd1");
 
     private record Found(String title, String target, StepState state) implements Step {
+
+    @Override
+    public StepLabel label() {
+        return new StepLabel(title, target);
+    }
         @Override
         public StepState inspect() {
             return state;

@@ -54,13 +54,8 @@ class InformedStepTest {
         }
 
         @Override
-        public String title() {
-            return "close";
-        }
-
-        @Override
-        public String target() {
-            return "door";
+        public StepLabel label() {
+            return new StepLabel("close", "door");
         }
 
         @Override

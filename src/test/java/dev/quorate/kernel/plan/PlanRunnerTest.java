@@ -272,13 +272,8 @@ class PlanRunnerTest {
     void aFaultOfTheProgramIsNotDressedUp() {
         Step broken = new Step() {
             @Override
-            public String title() {
-                return "break";
-            }
-
-            @Override
-            public String target() {
-                return "a";
+            public StepLabel label() {
+                return new StepLabel("break", "a");
             }
 
             @Override
@@ -307,8 +302,8 @@ class PlanRunnerTest {
     private record Busy(String target, AtomicInteger busy, AtomicInteger most, CyclicBarrier pair) implements Step {
 
         @Override
-        public String title() {
-            return "be busy";
+        public StepLabel label() {
+            return new StepLabel("be busy", target);
         }
 
         private void meet() throws InterruptedException {
@@ -335,13 +330,8 @@ class PlanRunnerTest {
     private record Blind(ExitCode exitCode) implements Step {
 
         @Override
-        public String title() {
-            return "see the stone";
-        }
-
-        @Override
-        public String target() {
-            return "b";
+        public StepLabel label() {
+            return new StepLabel("see the stone", "b");
         }
 
         @Override
@@ -356,8 +346,8 @@ class PlanRunnerTest {
     private record Endless(String target, CountDownLatch begun, List<String> events) implements Step {
 
         @Override
-        public String title() {
-            return "wait for ever";
+        public StepLabel label() {
+            return new StepLabel("wait for ever", target);
         }
 
         @Override

@@ -29,13 +29,8 @@ final class RecordedStep implements Step {
     }
 
     @Override
-    public String title() {
-        return "set the stone";
-    }
-
-    @Override
-    public String target() {
-        return target;
+    public StepLabel label() {
+        return new StepLabel("set the stone", target);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.quorate.change.step.host.OperatorFiles;
 import dev.quorate.change.step.host.PresentFiles;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,13 +61,8 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return host.name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, host.name());
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.AuthorityFiles;
 import dev.quorate.model.pki.PkiStore;
@@ -21,13 +22,8 @@ public record ImportAuthority(String cluster, PkiStore store, Path source, Passp
         implements Step {
 
     @Override
-    public String title() {
-        return "import CA";
-    }
-
-    @Override
-    public String target() {
-        return cluster;
+    public StepLabel label() {
+        return new StepLabel("import CA", cluster);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.quorate.adapter.x509.CertificateAuthority;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRequests;
@@ -36,13 +37,8 @@ public record IssueCertificates(String cluster, PkiStore store, Signer signer, L
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return cluster;
+    public StepLabel label() {
+        return new StepLabel(TITLE, cluster);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.change.step.certificate;
 import dev.quorate.adapter.x509.IssuedCertificate;
 import dev.quorate.change.node.NodeFile;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.Installation;
 import dev.quorate.model.pki.PkiStore;
@@ -23,13 +24,8 @@ public record RecordInstallations(String cluster, PkiStore store, List<HostCerti
     }
 
     @Override
-    public String title() {
-        return "record installations";
-    }
-
-    @Override
-    public String target() {
-        return cluster;
+    public StepLabel label() {
+        return new StepLabel("record installations", cluster);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +23,8 @@ public record AdmitUsers(Host host, String group, List<String> users) implements
     }
 
     @Override
-    public String title() {
-        return "add users to group";
-    }
-
-    @Override
-    public String target() {
-        return host.name();
+    public StepLabel label() {
+        return new StepLabel("add users to group", host.name());
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.quorate.change.binary.EtcdProgram;
 import dev.quorate.change.binary.InstalledEtcd;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
@@ -11,13 +12,8 @@ import java.util.Optional;
 /** Installs another version of the distribution's etcd. The member keeps running the old one until it is restarted. */
 public record ChangePackage(DownloadPackage download) implements Step {
     @Override
-    public String title() {
-        return "install package";
-    }
-
-    @Override
-    public String target() {
-        return download.target();
+    public StepLabel label() {
+        return new StepLabel("install package", download.target());
     }
 
     @Override

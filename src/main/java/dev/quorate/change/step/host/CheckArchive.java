@@ -1,19 +1,15 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 
 /** Compares the archive that etcd is installed from with its checksum, before anything is changed. */
 public record CheckArchive(UnpackArchive archive) implements CheckStep {
 
     @Override
-    public String title() {
-        return "check archive";
-    }
-
-    @Override
-    public String target() {
-        return archive.target();
+    public StepLabel label() {
+        return new StepLabel("check archive", archive.target());
     }
 
     @Override

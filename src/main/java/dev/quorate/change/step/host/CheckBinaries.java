@@ -5,6 +5,7 @@ import dev.quorate.change.binary.InstalledEtcd;
 import dev.quorate.change.node.MemberPrograms;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
@@ -13,13 +14,8 @@ import java.util.Optional;
 public record CheckBinaries(Node node) implements CheckStep {
 
     @Override
-    public String title() {
-        return "check binaries";
-    }
-
-    @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel("check binaries", node.host().name());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.time.Clock;
 import java.time.Duration;
@@ -33,13 +34,8 @@ public record CheckClocks(String cluster, List<Host> hosts, Clock clock) impleme
     }
 
     @Override
-    public String title() {
-        return "check clocks";
-    }
-
-    @Override
-    public String target() {
-        return cluster;
+    public StepLabel label() {
+        return new StepLabel("check clocks", cluster);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.quorate.change.node.MemberMove;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.StorageProblem;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import java.net.URI;
@@ -31,13 +32,8 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
     }
 
     @Override
-    public String title() {
-        return "check host";
-    }
-
-    @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel("check host", node.host().name());
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.quorate.change.node.MemberManifest;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
@@ -37,13 +38,8 @@ public record CheckManifest(NodeLayout layout) implements CheckStep {
     }
 
     @Override
-    public String title() {
-        return "check manifest";
-    }
-
-    @Override
-    public String target() {
-        return layout.host().name();
+    public StepLabel label() {
+        return new StepLabel("check manifest", layout.host().name());
     }
 
     @Override

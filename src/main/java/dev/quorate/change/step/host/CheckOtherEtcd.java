@@ -4,6 +4,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ConfigurationSpec;
@@ -24,13 +25,8 @@ public record CheckOtherEtcd(NodeLayout layout) implements CheckStep {
     }
 
     @Override
-    public String title() {
-        return "manage etcd";
-    }
-
-    @Override
-    public String target() {
-        return layout.host().name();
+    public StepLabel label() {
+        return new StepLabel("manage etcd", layout.host().name());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.binary.EtcdProgram;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,13 +29,8 @@ public final class CheckPackage implements CheckStep {
     }
 
     @Override
-    public String title() {
-        return "check package";
-    }
-
-    @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel("check package", node.host().name());
     }
 
     @Override

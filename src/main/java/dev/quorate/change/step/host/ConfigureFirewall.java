@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.change.node.Firewall;
 import dev.quorate.change.node.FirewallRule;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,13 +21,8 @@ public record ConfigureFirewall(Firewall firewall, List<FirewallRule> rules) imp
     }
 
     @Override
-    public String title() {
-        return "configure firewall";
-    }
-
-    @Override
-    public String target() {
-        return firewall.host().name();
+    public StepLabel label() {
+        return new StepLabel("configure firewall", firewall.host().name());
     }
 
     @Override

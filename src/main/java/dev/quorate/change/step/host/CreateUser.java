@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ServiceSpec.Account;
 import java.util.ArrayList;
@@ -30,13 +31,8 @@ public final class CreateUser extends InformedStep<Set<String>> {
     }
 
     @Override
-    public String title() {
-        return "create user";
-    }
-
-    @Override
-    public String target() {
-        return host.name();
+    public StepLabel label() {
+        return new StepLabel("create user", host.name());
     }
 
     /** The databases that have the account: {@code passwd}, {@code group}. */

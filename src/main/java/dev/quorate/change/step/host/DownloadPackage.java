@@ -6,6 +6,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.time.Duration;
 import java.util.List;
@@ -21,13 +22,8 @@ public record DownloadPackage(Node node, List<String> packages) implements Step 
     }
 
     @Override
-    public String title() {
-        return "download package";
-    }
-
-    @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel("download package", node.host().name());
     }
 
     @Override

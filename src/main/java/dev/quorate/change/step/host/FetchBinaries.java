@@ -3,6 +3,7 @@ package dev.quorate.change.step.host;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.change.binary.EtcdBinaries;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
 import java.util.List;
@@ -17,13 +18,8 @@ public record FetchBinaries(EtcdBinaries binaries, EtcdVersion version, String a
     public static final String TITLE = "fetch binaries";
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return "this machine";
+    public StepLabel label() {
+        return new StepLabel(TITLE, "this machine");
     }
 
     @Override

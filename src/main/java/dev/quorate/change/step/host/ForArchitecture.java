@@ -3,6 +3,7 @@ package dev.quorate.change.step.host;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
@@ -19,8 +20,8 @@ public record ForArchitecture(String architecture, List<Host> hosts, Step step) 
     }
 
     @Override
-    public String target() {
-        return step.target() + " for " + architecture;
+    public StepLabel label() {
+        return new StepLabel(step.title(), step.target() + " for " + architecture);
     }
 
     @Override

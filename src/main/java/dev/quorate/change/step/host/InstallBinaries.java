@@ -13,6 +13,7 @@ import dev.quorate.change.node.NodeProgram;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -64,13 +65,8 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
     }
 
     @Override
-    public String title() {
-        return title;
-    }
-
-    @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel(title, node.host().name());
     }
 
     /** The programs that are missing or different; empty if one of the programs cannot be installed. */

@@ -9,6 +9,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.binary.EtcdProgram;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,13 +33,8 @@ public record InstallPackage(Node node, List<String> packages, CheckPackage chec
     }
 
     @Override
-    public String title() {
-        return "install package";
-    }
-
-    @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel("install package", node.host().name());
     }
 
     @Override

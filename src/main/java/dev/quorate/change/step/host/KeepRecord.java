@@ -3,6 +3,7 @@ package dev.quorate.change.step.host;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,8 +18,8 @@ import java.util.Optional;
 public record KeepRecord(Host here, String title, Path file, Optional<String> content) implements Step {
 
     @Override
-    public String target() {
-        return here.name();
+    public StepLabel label() {
+        return new StepLabel(title, here.name());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeProgram;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +26,8 @@ record LinkBinaries(String title, Node node, List<NodeProgram> programs) impleme
     }
 
     @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel(title, node.host().name());
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.change.node.NodeDirectory;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,13 +28,8 @@ public final class PrepareDirectories extends InformedStep<Map<Path, FileFacts>>
     }
 
     @Override
-    public String title() {
-        return "prepare directories";
-    }
-
-    @Override
-    public String target() {
-        return host.name();
+    public StepLabel label() {
+        return new StepLabel("prepare directories", host.name());
     }
 
     @Override

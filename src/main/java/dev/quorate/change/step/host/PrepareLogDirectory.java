@@ -6,6 +6,7 @@ import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import java.nio.file.Path;
@@ -39,13 +40,8 @@ public record PrepareLogDirectory(Node node) implements Step {
     }
 
     @Override
-    public String title() {
-        return "prepare log directory";
-    }
-
-    @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel("prepare log directory", node.host().name());
     }
 
     private Path log() {

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.time.Duration;
 
@@ -18,13 +19,8 @@ public record ReachHost(Host host) implements CheckStep {
     static final ShellCommand COMMAND = ShellCommand.reads("true").within(LIMIT);
 
     @Override
-    public String title() {
-        return "connect to host";
-    }
-
-    @Override
-    public String target() {
-        return host.name();
+    public StepLabel label() {
+        return new StepLabel("connect to host", host.name());
     }
 
     @Override

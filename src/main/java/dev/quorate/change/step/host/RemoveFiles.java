@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,13 +24,8 @@ public record RemoveFiles(Host host, String what, List<Path> files, List<Path> d
     }
 
     @Override
-    public String title() {
-        return "remove " + what;
-    }
-
-    @Override
-    public String target() {
-        return host.name();
+    public StepLabel label() {
+        return new StepLabel("remove " + what, host.name());
     }
 
     @Override

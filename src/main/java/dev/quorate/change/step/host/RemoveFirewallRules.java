@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.change.node.Firewall;
 import dev.quorate.change.node.FirewallRule;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +17,8 @@ public record RemoveFirewallRules(Firewall firewall, List<FirewallRule> rules) i
     }
 
     @Override
-    public String title() {
-        return "remove firewall rules";
-    }
-
-    @Override
-    public String target() {
-        return firewall.host().name();
+    public StepLabel label() {
+        return new StepLabel("remove firewall rules", firewall.host().name());
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,13 +28,8 @@ public final class RemoveGroup extends InformedStep<Map<String, String>> {
     }
 
     @Override
-    public String title() {
-        return "remove group";
-    }
-
-    @Override
-    public String target() {
-        return host.name();
+    public StepLabel label() {
+        return new StepLabel("remove group", host.name());
     }
 
     @Override

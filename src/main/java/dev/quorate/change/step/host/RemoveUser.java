@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ServiceSpec.Account;
 import java.nio.file.Path;
@@ -30,13 +31,8 @@ public record RemoveUser(Host host, Account account, List<Path> places) implemen
     }
 
     @Override
-    public String title() {
-        return "remove user";
-    }
-
-    @Override
-    public String target() {
-        return host.name();
+    public StepLabel label() {
+        return new StepLabel("remove user", host.name());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeProgram;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -31,13 +32,8 @@ public final class SupplyEtcd implements Step {
     }
 
     @Override
-    public String title() {
-        return "check binaries";
-    }
-
-    @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel("check binaries", node.host().name());
     }
 
     @Override

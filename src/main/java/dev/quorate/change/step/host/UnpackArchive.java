@@ -7,6 +7,7 @@ import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,13 +25,8 @@ public record UnpackArchive(Host here, Path archive, Path folder) implements Ste
     private static final ShellScript UNPACK = ShellScript.file("unpack-archive", "unpack the archive");
 
     @Override
-    public String title() {
-        return FetchBinaries.TITLE;
-    }
-
-    @Override
-    public String target() {
-        return here.name();
+    public StepLabel label() {
+        return new StepLabel(FetchBinaries.TITLE, here.name());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.change.step.host;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.PresentFile;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import java.util.Optional;
@@ -19,13 +20,8 @@ public final class WriteProfile extends InformedStep<Optional<PresentFile>> {
     }
 
     @Override
-    public String title() {
-        return "write profile";
-    }
-
-    @Override
-    public String target() {
-        return host.name();
+    public StepLabel label() {
+        return new StepLabel("write profile", host.name());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -35,13 +36,8 @@ public record AddMember(JoiningMember newcomer, RunningCluster cluster, boolean 
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return newcomer.name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, newcomer.name());
     }
 
     @Override

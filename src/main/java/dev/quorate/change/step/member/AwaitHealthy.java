@@ -12,6 +12,7 @@ import dev.quorate.change.node.LogReason;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -33,13 +34,8 @@ public record AwaitHealthy(
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return cluster;
+    public StepLabel label() {
+        return new StepLabel(TITLE, cluster);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -41,13 +42,8 @@ public record CheckMembers(
     }
 
     @Override
-    public String title() {
-        return "check members";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("check members", cluster.name());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.change.step.member;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.MemberState;
 import java.util.List;
@@ -17,13 +18,8 @@ import java.util.List;
 public record CheckRejoin(JoiningMember leaving, RunningCluster others) implements CheckStep {
 
     @Override
-    public String title() {
-        return "check the other members";
-    }
-
-    @Override
-    public String target() {
-        return others.name();
+    public StepLabel label() {
+        return new StepLabel("check the other members", others.name());
     }
 
     @Override

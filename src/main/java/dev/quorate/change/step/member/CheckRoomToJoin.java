@@ -6,6 +6,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
@@ -21,13 +22,8 @@ public record CheckRoomToJoin(Node node, RunningCluster others) implements Check
     private static final long KIBIBYTE = 1024;
 
     @Override
-    public String title() {
-        return "check free space";
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel("check free space", node.name());
     }
 
     @Override

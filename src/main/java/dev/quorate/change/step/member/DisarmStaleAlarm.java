@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -24,13 +25,8 @@ public record DisarmStaleAlarm(String replaced, RunningCluster cluster) implemen
     private static final Duration TO_HASH = Duration.ofMinutes(2);
 
     @Override
-    public String title() {
-        return "disarm alarm CORRUPT";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("disarm alarm CORRUPT", cluster.name());
     }
 
     @Override

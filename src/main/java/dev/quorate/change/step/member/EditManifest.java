@@ -6,6 +6,7 @@ import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.TextDifference;
 import dev.quorate.change.step.host.CheckManifest;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.KubeadmJob;
 import java.util.ArrayList;
@@ -15,13 +16,8 @@ import java.util.Optional;
 /** Edits the flags in the manifest of a static pod. The edit takes effect when the member is started or restarted: see {@link StaticPods}. */
 public record EditManifest(NodeLayout layout) implements Step {
     @Override
-    public String title() {
-        return "edit manifest";
-    }
-
-    @Override
-    public String target() {
-        return layout.host().name();
+    public StepLabel label() {
+        return new StepLabel("edit manifest", layout.host().name());
     }
 
     @Override

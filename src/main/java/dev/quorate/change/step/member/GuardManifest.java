@@ -6,6 +6,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.RestartCause;
 import dev.quorate.change.node.TextDifference;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.FlagLines;
 import dev.quorate.model.nodeconfig.Setting;
@@ -23,13 +24,8 @@ public record GuardManifest(Node node) implements Step {
     private static final String WHY = "its manifest lets it start without its data";
 
     @Override
-    public String title() {
-        return "guard manifest";
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel("guard manifest", node.name());
     }
 
     @Override

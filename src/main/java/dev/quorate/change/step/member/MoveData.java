@@ -7,6 +7,7 @@ import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.session.health.ClusterState;
@@ -34,13 +35,8 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
     private static final ShellScript ROOM = ShellScript.file("room-to-move", "compare the data with the free space");
 
     @Override
-    public String title() {
-        return "move data";
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel("move data", node.name());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
@@ -17,13 +18,8 @@ import java.util.Optional;
 public record MoveLeader(String member, RunningCluster cluster) implements Step {
 
     @Override
-    public String title() {
-        return "move leader";
-    }
-
-    @Override
-    public String target() {
-        return member;
+    public StepLabel label() {
+        return new StepLabel("move leader", member);
     }
 
     @Override

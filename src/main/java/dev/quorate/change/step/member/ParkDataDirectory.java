@@ -5,6 +5,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.StorageProblem;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
@@ -23,13 +24,8 @@ public final class ParkDataDirectory implements Step {
     }
 
     @Override
-    public String title() {
-        return "move data directory aside";
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel("move data directory aside", node.name());
     }
 
     @Override

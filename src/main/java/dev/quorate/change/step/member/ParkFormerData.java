@@ -6,6 +6,7 @@ import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.MemberState;
 import java.util.List;
@@ -31,8 +32,8 @@ public record ParkFormerData(JoiningMember newcomer, RunningCluster cluster, Par
     }
 
     @Override
-    public String title() {
-        return TITLE;
+    public StepLabel label() {
+        return new StepLabel(TITLE, wrapped().target());
     }
 
     @Override

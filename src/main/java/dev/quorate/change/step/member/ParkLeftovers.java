@@ -6,6 +6,7 @@ import dev.quorate.change.step.host.Leftovers;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
@@ -30,13 +31,8 @@ public record ParkLeftovers(Node node, String token, ParkDataDirectory data) imp
     }
 
     @Override
-    public String title() {
-        return "move leftovers aside";
-    }
-
-    @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel("move leftovers aside", node.host().name());
     }
 
     @Override

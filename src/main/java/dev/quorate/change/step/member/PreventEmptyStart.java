@@ -4,6 +4,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.StartGuard;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,13 +27,8 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, node.name());
     }
 
     /** The manifest of a pod cannot be changed without a restart. */

@@ -11,6 +11,7 @@ import dev.quorate.change.node.LogReason;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -50,13 +51,8 @@ public final class PromoteMember implements Step {
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return newcomer.name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, newcomer.name());
     }
 
     @Override

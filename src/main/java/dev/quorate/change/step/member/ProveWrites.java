@@ -11,6 +11,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.UUID;
@@ -28,13 +29,8 @@ public final class ProveWrites implements Step {
     }
 
     @Override
-    public String title() {
-        return "write and read";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("write and read", cluster.name());
     }
 
     @Override

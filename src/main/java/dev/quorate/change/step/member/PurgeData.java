@@ -4,6 +4,7 @@ import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.StorageProblem;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +14,8 @@ import java.util.Optional;
 public record PurgeData(Node node) implements Step {
 
     @Override
-    public String title() {
-        return "purge data";
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel("purge data", node.name());
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
@@ -20,13 +21,8 @@ public record RemoveMember(JoiningMember leaving, RunningCluster cluster) implem
     public static final String TITLE = "remove member";
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return leaving.name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, leaving.name());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.change.step.member;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ServiceSpec;
 import java.util.List;
@@ -11,13 +12,8 @@ import java.util.List;
 public record RemoveService(Host host, ServiceSpec service) implements Step {
 
     @Override
-    public String title() {
-        return "remove service";
-    }
-
-    @Override
-    public String target() {
-        return host.name();
+    public StepLabel label() {
+        return new StepLabel("remove service", host.name());
     }
 
     @Override

@@ -3,19 +3,15 @@ package dev.quorate.change.step.member;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.StartGuard;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
 /** Removes the drop-in of a {@link StartGuard} from a host that no longer has a member, or whose member is to join again. */
 public record RemoveStartGuard(Node node) implements Step {
     @Override
-    public String title() {
-        return "remove drop-in";
-    }
-
-    @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel("remove drop-in", node.host().name());
     }
 
     @Override

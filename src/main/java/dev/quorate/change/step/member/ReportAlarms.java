@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -13,13 +14,8 @@ import java.util.List;
 public record ReportAlarms(RunningCluster cluster) implements CheckStep {
 
     @Override
-    public String title() {
-        return "check alarms";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("check alarms", cluster.name());
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.quorate.change.node.RestartCause;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -51,13 +52,8 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, node.name());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.RestartCause;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
@@ -32,13 +33,8 @@ public final class RestartSilentMember implements Step {
     }
 
     @Override
-    public String title() {
-        return "restart member that does not answer";
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel("restart member that does not answer", node.name());
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.node.StartGuard;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.Optional;
 
@@ -50,13 +51,8 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, node.name());
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import java.util.Optional;
@@ -45,13 +46,8 @@ public final class StopMember implements Step {
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, node.name());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
@@ -17,13 +18,8 @@ import java.util.Optional;
 public record UpdateMember(JoiningMember member, RunningCluster cluster) implements Step {
 
     @Override
-    public String title() {
-        return "update member";
-    }
-
-    @Override
-    public String target() {
-        return member.name();
+    public StepLabel label() {
+        return new StepLabel("update member", member.name());
     }
 
     @Override

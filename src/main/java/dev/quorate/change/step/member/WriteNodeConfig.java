@@ -8,6 +8,7 @@ import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.WantedFile;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import java.nio.file.Path;
@@ -48,13 +49,8 @@ public final class WriteNodeConfig extends InformedStep<WriteNodeConfig.Found> {
     }
 
     @Override
-    public String title() {
-        return "write node configuration";
-    }
-
-    @Override
-    public String target() {
-        return node.host().name();
+    public StepLabel label() {
+        return new StepLabel("write node configuration", node.host().name());
     }
 
     @Override

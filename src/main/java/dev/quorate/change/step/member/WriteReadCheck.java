@@ -13,6 +13,7 @@ import dev.quorate.adapter.etcd.RangeResponse;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
@@ -31,13 +32,8 @@ public record WriteReadCheck(String cluster, List<Node> nodes, EtcdClientFactory
     }
 
     @Override
-    public String title() {
-        return "write and read";
-    }
-
-    @Override
-    public String target() {
-        return cluster;
+    public StepLabel label() {
+        return new StepLabel("write and read", cluster);
     }
 
     @Override

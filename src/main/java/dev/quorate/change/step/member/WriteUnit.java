@@ -13,6 +13,7 @@ import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.WantedFile;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,13 +55,8 @@ public final class WriteUnit extends InformedStep<Optional<PresentFile>> {
     }
 
     @Override
-    public String title() {
-        return "write unit";
-    }
-
-    @Override
-    public String target() {
-        return host.name();
+    public StepLabel label() {
+        return new StepLabel("write unit", host.name());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.quorate.change.node.RestartOrder;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,13 +36,8 @@ final class RecordRestart implements Step {
     }
 
     @Override
-    public String title() {
-        return "record restart";
-    }
-
-    @Override
-    public String target() {
-        return cluster.spec().name();
+    public StepLabel label() {
+        return new StepLabel("record restart", cluster.spec().name());
     }
 
     /** The reason to restart {@code node}, for a step after this one. */

@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.pki;
 
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.ClientBundle;
 import dev.quorate.model.pki.Exports;
@@ -18,13 +19,8 @@ record UpdateBundle(Exports exports, ClientBundle bundle, BooleanSupplier outdat
     }
 
     @Override
-    public String title() {
-        return "update client bundle";
-    }
-
-    @Override
-    public String target() {
-        return bundle.certificate();
+    public StepLabel label() {
+        return new StepLabel("update client bundle", bundle.certificate());
     }
 
     @Override

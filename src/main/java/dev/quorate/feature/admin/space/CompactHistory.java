@@ -7,6 +7,7 @@ import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import java.time.Duration;
@@ -36,13 +37,8 @@ final class CompactHistory implements Step {
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, cluster.name());
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.quorate.change.step.member.QuorumPolicy;
 import dev.quorate.change.step.member.RollingGate;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -56,13 +57,8 @@ final class DefragmentMember implements Step {
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return member;
+    public StepLabel label() {
+        return new StepLabel(TITLE, member);
     }
 
     @Override

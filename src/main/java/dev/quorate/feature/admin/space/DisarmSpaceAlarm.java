@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
@@ -25,13 +26,8 @@ record DisarmSpaceAlarm(RunningCluster cluster, Map<Endpoint, Long> quotas, Bool
     private static final double WHOLE = 100;
 
     @Override
-    public String title() {
-        return "disarm NOSPACE";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("disarm NOSPACE", cluster.name());
     }
 
     @Override

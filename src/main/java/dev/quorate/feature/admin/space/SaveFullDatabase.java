@@ -8,6 +8,7 @@ import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import java.io.IOException;
@@ -30,13 +31,8 @@ final class SaveFullDatabase implements Step {
     }
 
     @Override
-    public String title() {
-        return "save snapshot";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("save snapshot", cluster.name());
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
@@ -61,13 +62,8 @@ record RestartApiServers(ApiServers apiServers) implements ClusterOperation {
     /** An API server that runs still answers from its cache, but none starts without etcd. */
     private record CheckEtcdServes(RunningCluster cluster) implements CheckStep {
         @Override
-        public String title() {
-            return "check quorum";
-        }
-
-        @Override
-        public String target() {
-            return cluster.name();
+        public StepLabel label() {
+            return new StepLabel("check quorum", cluster.name());
         }
 
         @Override

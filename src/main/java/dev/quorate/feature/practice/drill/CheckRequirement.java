@@ -2,6 +2,7 @@ package dev.quorate.feature.practice.drill;
 
 import dev.quorate.base.time.Polling;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 
 /**
@@ -12,8 +13,8 @@ import dev.quorate.kernel.plan.StepState;
 record CheckRequirement(String target, Polling.Condition met, String reason, String remedy) implements CheckStep {
 
     @Override
-    public String title() {
-        return "check requirements";
+    public StepLabel label() {
+        return new StepLabel("check requirements", target);
     }
 
     @Override

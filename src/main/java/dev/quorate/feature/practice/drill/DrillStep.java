@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -13,6 +14,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param change what the plan shows
  */
 record DrillStep(String title, String target, String change, Polling.Condition needed, Action action) implements Step {
+
+    @Override
+    public StepLabel label() {
+        return new StepLabel(title, target);
+    }
 
     @FunctionalInterface
     interface Action {

@@ -3,6 +3,7 @@ package dev.quorate.feature.practice.sandbox;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.change.home.ClusterHome;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,13 +17,8 @@ import java.util.List;
 record DeleteSandbox(Host host, ClusterHome home) implements Step {
 
     @Override
-    public String title() {
-        return "delete sandbox";
-    }
-
-    @Override
-    public String target() {
-        return Sandbox.NAME;
+    public StepLabel label() {
+        return new StepLabel("delete sandbox", Sandbox.NAME);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 
 /** Simulates the failure of a member, for practice. */
@@ -21,18 +22,14 @@ record DisturbMember(Node node, Disturbance disturbance) implements Step {
     }
 
     @Override
-    public String title() {
-        return switch (disturbance) {
+    public StepLabel label() {
+ String title = switch (disturbance) {
             case KILL -> "kill member";
             case PAUSE -> "pause member";
             case RESUME -> "resume member";
         };
-    }
-
-    @Override
-    public String target() {
-        return node.name();
-    }
+ return new StepLabel(title, node.name());
+ }
 
     @Override
     public StepState inspect() throws InterruptedException {

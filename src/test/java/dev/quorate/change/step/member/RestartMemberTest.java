@@ -26,6 +26,7 @@ import dev.quorate.kernel.plan.PlanRunner;
 import dev.quorate.kernel.plan.RememberingStep;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
@@ -281,13 +282,8 @@ class RestartMemberTest {
     /** Has this to change, always. */
     private record Changing(Change change) implements Step {
         @Override
-        public String title() {
-            return "write";
-        }
-
-        @Override
-        public String target() {
-            return "etcd1";
+        public StepLabel label() {
+            return new StepLabel("write", "etcd1");
         }
 
         @Override

@@ -10,6 +10,7 @@ import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanRunner;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditLog;
@@ -45,13 +46,8 @@ class TimelineTest {
         }
 
         @Override
-        public String title() {
-            return "start member";
-        }
-
-        @Override
-        public String target() {
-            return member;
+        public StepLabel label() {
+            return new StepLabel("start member", member);
         }
 
         @Override

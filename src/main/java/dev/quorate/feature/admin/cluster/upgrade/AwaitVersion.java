@@ -6,6 +6,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
@@ -14,13 +15,8 @@ import java.util.Optional;
 record AwaitVersion(RunningCluster cluster, EtcdVersion version) implements Step {
 
     @Override
-    public String title() {
-        return "wait for version";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("wait for version", cluster.name());
     }
 
     @Override

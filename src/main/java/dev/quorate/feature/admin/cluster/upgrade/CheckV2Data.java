@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.binary.EtcdProgram;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import java.nio.file.Path;
@@ -31,13 +32,8 @@ record CheckV2Data(Node node, Path tool) implements CheckStep {
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     @Override
-    public String title() {
-        return "check v2 data";
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel("check v2 data", node.name());
     }
 
     @Override

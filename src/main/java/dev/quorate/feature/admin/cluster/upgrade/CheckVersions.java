@@ -5,6 +5,7 @@ import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.function.Function;
@@ -14,13 +15,8 @@ import java.util.stream.Collectors;
 record CheckVersions(RunningCluster cluster, Rung rung) implements CheckStep {
 
     @Override
-    public String title() {
-        return "check versions";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("check versions", cluster.name());
     }
 
     @Override

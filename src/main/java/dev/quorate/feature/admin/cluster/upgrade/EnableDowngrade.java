@@ -6,6 +6,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
@@ -20,13 +21,8 @@ record EnableDowngrade(RunningCluster cluster, String version) implements Step {
     static final String TITLE = "enable downgrade";
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, cluster.name());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.MemberState;
 import java.util.Collections;
@@ -48,13 +49,8 @@ final class SnapshotLog implements Step {
     }
 
     @Override
-    public String title() {
-        return "write raft snapshot";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("write raft snapshot", cluster.name());
     }
 
     @Override

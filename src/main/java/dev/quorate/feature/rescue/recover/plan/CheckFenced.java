@@ -5,19 +5,15 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.stages.FenceMember;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
 /** Fails if an old member still accepts clients although its host could not be fenced. */
 record CheckFenced(RunningCluster cluster, List<FenceMember> fences) implements CheckStep {
     @Override
-    public String title() {
-        return "check old members";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("check old members", cluster.name());
     }
 
     @Override

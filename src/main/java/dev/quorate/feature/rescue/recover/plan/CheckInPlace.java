@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.change.node.MemberPrograms;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import java.util.List;
@@ -23,13 +24,8 @@ record CheckInPlace(String cluster, Node member, List<Node> nodes, int voters) i
     private static final EtcdVersion OLDEST = new EtcdVersion(3, 5, 0);
 
     @Override
-    public String title() {
-        return "check surviving data";
-    }
-
-    @Override
-    public String target() {
-        return cluster;
+    public StepLabel label() {
+        return new StepLabel("check surviving data", cluster);
     }
 
     /** Why {@code version} must not be started with the option on data that matters; empty if it may. */

@@ -6,6 +6,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -31,13 +32,8 @@ record CheckLeftOut(RunningCluster others, Set<String> names, int quorum) implem
     }
 
     @Override
-    public String title() {
-        return "check members that are left out";
-    }
-
-    @Override
-    public String target() {
-        return others.name();
+    public StepLabel label() {
+        return new StepLabel("check members that are left out", others.name());
     }
 
     @Override

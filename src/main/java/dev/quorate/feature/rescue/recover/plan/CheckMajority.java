@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
@@ -22,13 +23,8 @@ record CheckMajority(String member, RunningCluster others) implements CheckStep 
     private static final Duration TO_HASH = Duration.ofMinutes(2);
 
     @Override
-    public String title() {
-        return "compare the other members";
-    }
-
-    @Override
-    public String target() {
-        return others.name();
+    public StepLabel label() {
+        return new StepLabel("compare the other members", others.name());
     }
 
     @Override

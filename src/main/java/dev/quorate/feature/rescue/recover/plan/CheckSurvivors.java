@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,13 +17,8 @@ import java.util.Optional;
 record CheckSurvivors(SurvivorChoice choice, Path file, Path journal) implements CheckStep {
 
     @Override
-    public String title() {
-        return "check surviving data";
-    }
-
-    @Override
-    public String target() {
-        return choice.cluster();
+    public StepLabel label() {
+        return new StepLabel("check surviving data", choice.cluster());
     }
 
     @Override

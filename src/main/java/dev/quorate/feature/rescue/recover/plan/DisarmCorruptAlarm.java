@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.time.Duration;
 import java.util.List;
@@ -15,13 +16,8 @@ record DisarmCorruptAlarm(RunningCluster cluster) implements Step {
     private static final Duration ELECTION = Duration.ofSeconds(5);
 
     @Override
-    public String title() {
-        return "disarm alarm CORRUPT";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("disarm alarm CORRUPT", cluster.name());
     }
 
     @Override

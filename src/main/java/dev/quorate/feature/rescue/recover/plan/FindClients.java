@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 
@@ -18,13 +19,8 @@ record FindClients(Node node, int port, boolean restartsApiServer) implements Ch
     private static final ShellScript LOOK = ShellScript.file("cluster-clients", "look for programs that use etcd");
 
     @Override
-    public String title() {
-        return "find clients";
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel("find clients", node.name());
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.ServiceUnit;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
@@ -32,13 +33,8 @@ record ForceMember(Node node, String mark, Polling patience) implements Step {
     private static final ShellScript START = ShellScript.file("start-once", "start the member with force-new-cluster");
 
     @Override
-    public String title() {
-        return "start once with " + OPTION;
-    }
-
-    @Override
-    public String target() {
-        return node.name();
+    public StepLabel label() {
+        return new StepLabel("start once with " + OPTION, node.name());
     }
 
     /** The last by name, so that it overrides other drop-ins. */

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,13 +11,8 @@ import java.util.List;
 /** Undoes {@link ReplaceData}, however far that had got. */
 record PutBackData(StagedData data) implements Step {
     @Override
-    public String title() {
-        return "put old data back";
-    }
-
-    @Override
-    public String target() {
-        return data.node().name();
+    public StepLabel label() {
+        return new StepLabel("put old data back", data.node().name());
     }
 
     @Override

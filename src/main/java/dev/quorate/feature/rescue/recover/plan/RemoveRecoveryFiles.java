@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 
 /**
@@ -11,13 +12,8 @@ import dev.quorate.kernel.plan.StepState;
 record RemoveRecoveryFiles(StagedData data, boolean ended) implements Step {
 
     @Override
-    public String title() {
-        return "delete temporary files";
-    }
-
-    @Override
-    public String target() {
-        return data.node().name();
+    public StepLabel label() {
+        return new StepLabel("delete temporary files", data.node().name());
     }
 
     @Override

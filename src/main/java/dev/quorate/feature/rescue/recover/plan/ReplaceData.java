@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,13 +20,8 @@ final class ReplaceData implements Step {
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return data.node().name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, data.node().name());
     }
 
     @Override

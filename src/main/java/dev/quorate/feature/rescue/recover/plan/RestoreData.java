@@ -7,6 +7,7 @@ import dev.quorate.change.snapshot.RestoreRequest;
 import dev.quorate.change.snapshot.RestoreTool;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import java.nio.file.Files;
@@ -25,13 +26,8 @@ record RestoreData(StagedData data, RecoveryRecord record, Path snapshot, long b
     static final String TITLE = "restore snapshot";
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return data.node().name();
+    public StepLabel label() {
+        return new StepLabel(TITLE, data.node().name());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.change.snapshot.VerifiedSnapshot;
 import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,13 +35,8 @@ final class SalvageData extends InformedStep<Survivors> {
     }
 
     @Override
-    public String title() {
-        return TITLE;
-    }
-
-    @Override
-    public String target() {
-        return choice.cluster();
+    public StepLabel label() {
+        return new StepLabel(TITLE, choice.cluster());
     }
 
     /** Once the snapshot exists, members may have their new data, which must not be compared. */

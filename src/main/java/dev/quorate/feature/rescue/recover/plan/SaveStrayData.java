@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.change.stages.FenceMember;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,13 +31,8 @@ final class SaveStrayData extends InformedStep<List<Survivor>> {
     }
 
     @Override
-    public String title() {
-        return "save data of old cluster";
-    }
-
-    @Override
-    public String target() {
-        return cluster;
+    public StepLabel label() {
+        return new StepLabel("save data of old cluster", cluster);
     }
 
     /** The member with most data of each old cluster. */

@@ -7,6 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.RootCertificate;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.function.Supplier;
@@ -25,13 +26,8 @@ final class SetRootPassword implements Step {
     }
 
     @Override
-    public String title() {
-        return "set password of root";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("set password of root", cluster.name());
     }
 
     @Override

@@ -2,19 +2,15 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 
 /** Stops a member before its data is replaced. One that already runs with the new data is left running. */
 record StopOldMember(StagedData data) implements Step {
 
     @Override
-    public String title() {
-        return member().title();
-    }
-
-    @Override
-    public String target() {
-        return data.node().name();
+    public StepLabel label() {
+        return new StepLabel(member().title(), data.node().name());
     }
 
     @Override

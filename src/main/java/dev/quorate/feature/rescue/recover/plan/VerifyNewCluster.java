@@ -9,6 +9,7 @@ import dev.quorate.change.node.Node;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.step.member.WriteReadCheck;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Set;
@@ -32,13 +33,8 @@ final class VerifyNewCluster implements Step {
     }
 
     @Override
-    public String title() {
-        return "verify cluster";
-    }
-
-    @Override
-    public String target() {
-        return cluster.name();
+    public StepLabel label() {
+        return new StepLabel("verify cluster", cluster.name());
     }
 
     @Override

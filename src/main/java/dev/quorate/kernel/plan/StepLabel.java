@@ -1,0 +1,9 @@
+package dev.quorate.kernel.plan;
+
+/**
+ * Identifies a step in plans, progress messages and the audit log.
+ *
+ * @param title what the step does, as an imperative: {@code write node configuration}. It is the same for all targets.
+ * @param target the name of the host, member or cluster that the step changes
+ */
+public record StepLabel(String title, String target) {}
