@@ -3,7 +3,7 @@ package dev.quorate;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.console.kept.Caller;
 import dev.quorate.console.kept.KeptProcess;
 import dev.quorate.console.kept.PreparedLine;
@@ -39,7 +39,7 @@ final class KeptProcessMain {
         try {
             new KeptProcess(launcher, new GrpcClients()).run(place, WiredLine::of, System.out);
             return ExitCode.OK.status();
-        } catch (IOException | InterruptedException | OperatorException _) {
+        } catch (IOException | InterruptedException | FailureException _) {
             // The launcher starts a new process for its line, which reports a bad variable.
             return ExitCode.ERROR.status();
         }

@@ -2,6 +2,7 @@ package dev.quorate;
 
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.completion.script.CompletionCommands;
 import dev.quorate.console.help.VersionCommands;
@@ -121,7 +122,7 @@ public final class QuorateApplication {
         try {
             return debug() ? chooseLogging() : choose();
         } catch (Exception e) {
-            OperatorException failure = console.reporter().explain(e);
+            FailureException failure = console.reporter().explain(e);
             console.reporter().report(failure, launch.streams().error(), debug());
             return failure.exitStatus();
         }

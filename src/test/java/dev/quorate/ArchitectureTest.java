@@ -21,6 +21,7 @@ import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.feature.Feature;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
@@ -249,6 +250,34 @@ class ArchitectureTest {
                 .accessTargetWhere(guarded)
                 .because("these steps ask the QuorumPolicy and check the member's data")
                 .check(PROGRAM);
+    }
+
+    /** Each class in the list throws the interruption again, reports it, or is the end of a thread or a question. */
+    @Test
+    void onlyKnownClassesCatchAnInterruption() {
+        Set<String> catching = new TreeSet<>();
+        for (JavaClass type : PROGRAM) {
+            if (type.getCodeUnits().stream()
+                    .flatMap(code -> code.getTryCatchBlocks().stream())
+                    .flatMap(block -> block.getCaughtThrowables().stream())
+                    // The compiler itself catches Throwable, for resources and record patterns.
+                    .filter(caught -> !caught.isEquivalentTo(Throwable.class))
+                    .anyMatch(caught -> caught.reflect().isAssignableFrom(Interruption.class))) {
+                catching.add(type.getName().replaceAll(".*\\.|\\$.*", ""));
+            }
+        }
+
+        assertThat(catching)
+                .as("a wider catch than OperatorException can swallow Ctrl-C")
+                .isSubsetOf("""
+                        AttachedJob AuditTrail AuthTrial AuthWatchdog BoundedCalls Certificate ChangeCopier ChangeFeed
+                        Checkpoint ClusterMonitor EncryptedKeys EndpointSurvey EtcdctlRun FollowLine HealthWatch
+                        HostKeyCheck JournalFollower JournalMerger KeptProcessMain KeyChanges KeyEdit KeyFile KeyRestore
+                        LeaseSession LeaveGuard LoadChecks Lookups MemberIdReplacer OperationRunner PasteGuard
+                        PresentedKey PrivateKeys QuorateApplication RepeatedLine ReplRunner RunningWatch ScriptRun
+                        SelfCheck ShellOutput SigningRequest SnapshotChoice SnapshotCopier SnapshotKeys SnapshotRestorer
+                        SnapshotTimer SshConnector SshHandshake StepRun SystemShell Writers
+                        """.split("\\s+"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.quorate.session;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -159,7 +160,9 @@ public final class EndpointQuery {
         try {
             return answer.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException(e.getCause());
+            throw e.getCause() instanceof Interruption interruption
+                    ? interruption
+                    : new IllegalStateException(e.getCause());
         }
     }
 }

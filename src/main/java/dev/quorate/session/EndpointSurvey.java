@@ -8,7 +8,7 @@ import dev.quorate.adapter.etcd.HashKv;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import java.time.Duration;
 import java.util.List;
 
@@ -60,10 +60,10 @@ public final class EndpointSurvey {
     private static MemberList members(EtcdClient client) {
         try {
             return client.membership().list(false);
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             Failure cause = e.failure();
             String what = "failed to fetch endpoints from etcd cluster member list: " + cause.what();
-            throw new OperatorException(new Failure(what, cause.hint(), cause.exitCode()), e);
+            throw e.describedAs(new Failure(what, cause.hint(), cause.exitCode()));
         }
     }
 }

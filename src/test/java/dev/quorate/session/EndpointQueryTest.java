@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +65,7 @@ class EndpointQueryTest {
         try {
             latch.await();
         } catch (InterruptedException e) {
-            throw OperatorException.of(ExitCode.INTERRUPTED, "interrupted");
+            throw new Interruption(e);
         }
     }
 }

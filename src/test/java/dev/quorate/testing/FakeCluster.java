@@ -16,6 +16,7 @@ import dev.quorate.adapter.etcd.RangeResponse;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Sleeper;
@@ -374,7 +375,7 @@ public final class FakeCluster extends UnforeseenCalls {
         try {
             Sleeper.real().sleep(delay);
         } catch (InterruptedException e) {
-            throw OperatorException.of(ExitCode.INTERRUPTED, "interrupted");
+            throw new Interruption(e);
         }
     }
 

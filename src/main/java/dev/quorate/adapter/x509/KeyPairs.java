@@ -2,7 +2,7 @@ package dev.quorate.adapter.x509;
 
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -42,15 +42,14 @@ public final class KeyPairs {
      * Applies {@code making} to each of {@code all} on all processors and returns the results in the same order. Generating an
      * RSA key takes seconds of CPU time.
      *
-     * @throws OperatorException if interrupted, or if {@code making} throws it
+     * @throws Interruption if the thread is interrupted
      */
     public static <T, R> List<R> onAllProcessors(List<T> all, Function<T, R> making) {
         try {
             return ParallelWork.onAllProcessors().all(all, making::apply);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(
-                    Failure.of(ExitCode.INTERRUPTED, "interrupted while making keys; nothing was changed"), e);
+            throw new Interruption("interrupted while making keys; nothing was changed", null, e);
         }
     }
 

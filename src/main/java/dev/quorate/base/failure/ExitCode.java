@@ -7,6 +7,7 @@ public enum ExitCode {
     BAD_CONNECTION(2),
     INVALID_INPUT(3),
     BAD_FEATURE(4),
+    /** An {@link Interruption}, a declined confirmation, or a watch that the server canceled. */
     INTERRUPTED(5),
     IO(6),
     /** The requested item does not exist, and the command line makes that a failure: {@code get --fail-missing}. */

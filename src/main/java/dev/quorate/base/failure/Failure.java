@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Failure(String what, @Nullable String hint, ExitCode exitCode, Refusal refusal) {
 
-    /** The operator pressed Ctrl-C. No further explanation is needed. */
-    public static final Failure INTERRUPTION = of(ExitCode.INTERRUPTED, "interrupted");
-
     public Failure(String what, @Nullable String hint, ExitCode exitCode) {
         this(what, hint, exitCode, Refusal.NONE);
     }

@@ -2,10 +2,9 @@ package dev.quorate.base.failure;
 
 import org.jspecify.annotations.Nullable;
 
-/** Carries a {@link Failure} to the one place that reports it. The cause is shown only with {@code --debug}. */
-public final class OperatorException extends RuntimeException {
+/** An error, described for the operator. Ctrl-C is not an error: it is an {@link Interruption}. */
+public final class OperatorException extends FailureException {
 
-    private final transient Failure failure;
     private final @Nullable Integer passedOnStatus;
 
     public OperatorException(Failure failure) {
@@ -17,8 +16,7 @@ public final class OperatorException extends RuntimeException {
     }
 
     private OperatorException(Failure failure, @Nullable Throwable cause, @Nullable Integer passedOnStatus) {
-        super(failure.what(), cause);
-        this.failure = failure;
+        super(failure, cause);
         this.passedOnStatus = passedOnStatus;
     }
 
@@ -35,24 +33,24 @@ public final class OperatorException extends RuntimeException {
         return new OperatorException(Failure.of(ExitCode.ERROR, what), null, status);
     }
 
-    /** The same failure, with the {@code place} where it happened in front of the message: {@code deploy.q:3}. */
-    public OperatorException at(String place) {
-        Failure located =
-                new Failure(place + ": " + failure.what(), failure.hint(), failure.exitCode(), failure.refusal());
-        return new OperatorException(located, this, passedOnStatus);
+    @Override
+    public OperatorException describedAs(Failure description) {
+        return new OperatorException(description, this);
     }
 
-    public Failure failure() {
-        return failure;
+    @Override
+    public OperatorException at(String place) {
+        return new OperatorException(failureAt(place), this, passedOnStatus);
     }
 
     /**
      * The exit status of the program: that of a command run for the operator, if it is passed on, or else that of the failure.
      */
+    @Override
     public int exitStatus() {
         if (passedOnStatus != null) {
             return passedOnStatus;
         }
-        return failure.exitCode().status();
+        return super.exitStatus();
     }
 }

@@ -140,9 +140,6 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
             try {
                 return Optional.of(inspect(node));
             } catch (OperatorException e) {
-                if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                    throw e;
-                }
                 failures.put(node.address(), e);
                 return Optional.empty();
             }

@@ -27,9 +27,6 @@ public record BackupProgress(String place, Optional<BackupPosition> position, Du
         try {
             return backups.quickly(place, opened -> of(opened, place, clock.instant()));
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return unreadable(place, e.failure().what());
         }
     }

@@ -1,7 +1,6 @@
 package dev.quorate.change.backup;
 
 import dev.quorate.base.concurrent.Lazy;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.change.snapshot.LocalStorage;
@@ -135,9 +134,6 @@ public final class PlaceFiles implements AutoCloseable {
             }
             return file;
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             throw new DamagedException(e.failure().what().replace(file.path().toString(), location));
         }
     }

@@ -33,7 +33,8 @@ record CheckServed(HostCertificates files, Polling patience) implements Step {
 
     @Override
     public StepLabel label() {
-        return new StepLabel("check served certificates", files.layout().member().name());
+        return new StepLabel(
+                "check served certificates", files.layout().member().name());
     }
 
     @Override

@@ -91,9 +91,6 @@ public record ClusterPast(ContinuousBackups backups, SeenRevisions seen, Clock c
             try {
                 return fromPlace(backups.open(word));
             } catch (OperatorException e) {
-                if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                    throw e;
-                }
                 notes.accept("warning: the continuous backup is not used: "
                         + e.failure().what());
                 return Optional.empty();

@@ -2,7 +2,6 @@ package dev.quorate.change.hosts;
 
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.concurrent.ParallelWork;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
@@ -42,9 +41,6 @@ public record HostReply<T>(String member, Optional<T> value, Optional<Failure> f
         try {
             return new HostReply<>(layout.member().name(), Optional.of(question.on(layout)), Optional.empty());
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return new HostReply<>(layout.member().name(), Optional.empty(), Optional.of(e.failure()));
         }
     }

@@ -1,7 +1,6 @@
 package dev.quorate.change.journal;
 
 import dev.quorate.base.concurrent.ParallelWork;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.home.JoinedMembers;
@@ -31,9 +30,6 @@ public final class LearnedRecord {
         try {
             return RecordCopies.on(node);
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return Optional.empty();
         }
     }

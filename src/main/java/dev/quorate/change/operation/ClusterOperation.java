@@ -1,5 +1,6 @@
 package dev.quorate.change.operation;
 
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.NodeLayout;
@@ -98,7 +99,7 @@ public interface ClusterOperation {
     }
 
     /** Returns {@code failure}, with advice that applies to this operation. */
-    default OperatorException explained(OperatorException failure) {
+    default FailureException explained(FailureException failure) {
         return failure;
     }
 

@@ -64,9 +64,6 @@ record HostLock(Host host, String unit, LockClaim claim, Duration lease) {
         try {
             return parse(host.run(command.within(LIMIT)).orThrow().text());
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return new Unknown(e.failure());
         }
     }

@@ -1,6 +1,5 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.NodeLayout;
@@ -176,9 +175,7 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
         try {
             return before(run.get());
         } catch (OperatorException e) {
-            throw e.failure().exitCode() == ExitCode.INTERRUPTED
-                    ? e
-                    : obstacles().with(e);
+            throw e.stoppedByOperator() ? e : obstacles().with(e);
         }
     }
 

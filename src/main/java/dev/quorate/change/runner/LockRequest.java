@@ -1,6 +1,6 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.hosts.ClusterHosts.Hosts;
@@ -24,7 +24,7 @@ record LockRequest(Invocation line, KnownCluster cluster, String operation, Lock
         try (ChangeLock lock = new ChangeLock(cluster.spec().name())) {
             lock.requireFree(locks(open, members));
         } catch (InterruptedException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         }
     }
 
@@ -33,7 +33,7 @@ record LockRequest(Invocation line, KnownCluster cluster, String operation, Lock
         try {
             lock.take(locks(open, members), line::note);
         } catch (InterruptedException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         }
     }
 

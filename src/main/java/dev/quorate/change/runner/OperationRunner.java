@@ -6,7 +6,8 @@ import dev.quorate.adapter.etcd.KeptClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.concurrent.ParallelWork;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.ClientSettings;
 import dev.quorate.change.home.ClusterLock;
@@ -94,7 +95,7 @@ public final class OperationRunner {
         try {
             return runOrShow(
                     line, cluster, operation, new Control(Optional.of(lock), () -> operation.begin(cluster), gate));
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             throw operation.explained(e);
         }
     }
@@ -264,7 +265,7 @@ public final class OperationRunner {
         try {
             operation.survey(context);
         } catch (InterruptedException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         }
         return new Plan(operation.name(), "run '" + operation.name() + "' again", operation.plan(context));
     }

@@ -5,7 +5,6 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.identity.ClusterRecord;
 import dev.quorate.change.identity.LeftOutMember;
@@ -103,9 +102,6 @@ public final class FenceMember implements Step {
             reached = true;
             return state;
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return StepState.done(
                     "left out",
                     List.of("it is not fenced; if its host comes back, run 'recover fence': "
@@ -132,9 +128,6 @@ public final class FenceMember implements Step {
                             "end the etcd process on its host, then run 'recover fence'")
                     : StepState.done("fenced");
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return StepState.done(
                     "its service is stopped",
                     List.of(member.endpoint() + " still accepts connections; if that is an etcd, end its process"));

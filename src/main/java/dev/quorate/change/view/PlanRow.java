@@ -1,7 +1,7 @@
 package dev.quorate.change.view;
 
 import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
@@ -56,7 +56,7 @@ record PlanRow(String step, String target, State state, String why, List<Change>
         };
     }
 
-    private static PlanRow failed(StepOutcome outcome, OperatorException thrown) {
+    private static PlanRow failed(StepOutcome outcome, FailureException thrown) {
         Failure failure = thrown.failure();
         State state = outcome.refused() ? State.REFUSED : State.UNSEEN;
         return new PlanRow(

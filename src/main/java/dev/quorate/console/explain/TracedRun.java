@@ -1,7 +1,6 @@
 package dev.quorate.console.explain;
 
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.trace.LineTrace;
 import dev.quorate.console.line.ParsedLine;
@@ -57,9 +56,6 @@ final class TracedRun implements Questions {
             trace = begun;
             executor.run(line.with(line.flags(), line.arguments(), settings), streams);
         } catch (OperatorException e) {
-            if (e.failure().equals(Failure.INTERRUPTION)) {
-                throw e;
-            }
             failure = stopped || !trace.withheld().isEmpty() ? Optional.empty() : Optional.of(e);
         }
     }

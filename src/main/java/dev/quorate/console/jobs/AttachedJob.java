@@ -1,7 +1,6 @@
 package dev.quorate.console.jobs;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.RawText;
@@ -34,12 +33,7 @@ final class AttachedJob {
                                     job.isRunning() ? " (Ctrl-Z detaches, Ctrl-C stops it)" : ""));
             show(true);
             return true;
-        } catch (InterruptedException e) {
-            return interrupted();
-        } catch (OperatorException e) {
-            if (!e.failure().equals(Failure.INTERRUPTION)) {
-                throw e;
-            }
+        } catch (InterruptedException | Interruption e) {
             return interrupted();
         } finally {
             job.output().setFollowed(false);

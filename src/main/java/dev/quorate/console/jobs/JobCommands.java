@@ -1,7 +1,7 @@
 package dev.quorate.console.jobs;
 
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.run.LineInvocation;
 import dev.quorate.console.run.Streams;
@@ -86,7 +86,7 @@ public record JobCommands(Jobs jobs) implements CommandGroup {
 
     private static void requireDone(JobStatus job) {
         if (job.state() == JobStatus.State.STOPPED) {
-            throw new OperatorException(Failure.INTERRUPTION);
+            throw new Interruption();
         }
         int status = job.exitStatus().orElseThrow();
         if (status != 0) {

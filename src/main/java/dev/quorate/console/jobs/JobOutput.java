@@ -1,7 +1,6 @@
 package dev.quorate.console.jobs;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.console.run.Questions;
 import dev.quorate.kernel.output.RawText;
 import java.io.OutputStream;
@@ -60,7 +59,7 @@ final class JobOutput extends OutputStream implements Questions {
             Thread.currentThread().interrupt();
         }
         if (Thread.currentThread().isInterrupted()) {
-            throw new OperatorException(Failure.INTERRUPTION);
+            throw new Interruption();
         }
         add(new Text(Arrays.copyOfRange(bytes, offset, offset + length), false));
     }
@@ -110,7 +109,7 @@ final class JobOutput extends OutputStream implements Questions {
         try {
             return question.answer().get();
         } catch (InterruptedException | ExecutionException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         } finally {
             question.answer().cancel(false);
         }

@@ -1,7 +1,6 @@
 package dev.quorate.console.kept;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.console.run.Descriptors;
 import java.io.Closeable;
 import java.io.IOException;
@@ -74,7 +73,7 @@ final class LauncherDescriptors implements Descriptors, Closeable {
         try {
             link.ask(on ? "stty echo" : "stty -echo");
         } catch (IOException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.quorate.console.kept;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -37,7 +36,7 @@ final class RelayedInput extends InputStream {
             return ended ? -1 : read(ByteBuffer.wrap(bytes, offset, length));
         } catch (IOException e) {
             if (link.isInterrupted()) {
-                throw new OperatorException(Failure.INTERRUPTION, e);
+                throw new Interruption(e);
             }
             throw e;
         }

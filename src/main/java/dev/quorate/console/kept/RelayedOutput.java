@@ -1,7 +1,6 @@
 package dev.quorate.console.kept;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -112,7 +111,7 @@ final class RelayedOutput extends OutputStream {
 
     private IOException unlessInterrupted(IOException thrown) {
         if (link.isInterrupted()) {
-            throw new OperatorException(Failure.INTERRUPTION, thrown);
+            throw new Interruption(thrown);
         }
         return thrown;
     }

@@ -1,7 +1,7 @@
 package dev.quorate.console.recording;
 
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.Connections;
 import java.util.List;
@@ -23,7 +23,7 @@ public record MemberIdReplacer(Connections connections) {
         try {
             List<Member> members = connections.client().membership().list(false).members();
             return ID.matcher(line).replaceAll(id -> Matcher.quoteReplacement(name(id, members)));
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             return line;
         }
     }

@@ -1,5 +1,6 @@
 package dev.quorate.console.repeat;
 
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import java.time.Clock;
@@ -14,10 +15,10 @@ record PrintedRepetition(RepeatedLine line, Duration interval, Clock clock) {
     /**
      * @param count how often to run the line; empty for no end
      * @param times takes the time of each run
-     * @throws OperatorException if the last run failed
+     * @throws FailureException if the last run failed
      */
     void run(Optional<Integer> count, Consumer<String> times) throws InterruptedException {
-        Optional<OperatorException> failure = Optional.empty();
+        Optional<FailureException> failure = Optional.empty();
         for (int done = 0; count.isEmpty() || done < count.get(); done++) {
             if (done > 0) {
                 Sleeper.real().sleep(interval);

@@ -1,7 +1,8 @@
 package dev.quorate.console.repeat;
 
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Binder;
@@ -28,7 +29,7 @@ record RepeatedLine(ParsedLine line, String text, LineExecutor executor, Streams
     /**
      * Binds {@code words}.
      *
-     * @throws OperatorException if they are not a valid line, or one that must not be repeated
+     * @throws FailureException if they are not a valid line, or one that must not be repeated
      */
     static ParsedLine bind(Binder binder, List<String> words) {
         ParsedLine line;
@@ -83,16 +84,16 @@ record RepeatedLine(ParsedLine line, String text, LineExecutor executor, Streams
     }
 
     /** Runs it with its usual output. Returns the failure, which has been reported. */
-    Optional<OperatorException> print() throws InterruptedException {
+    Optional<FailureException> print() throws InterruptedException {
         return run(streams);
     }
 
-    private Optional<OperatorException> run(Streams to) throws InterruptedException {
+    private Optional<FailureException> run(Streams to) throws InterruptedException {
         try {
             executor.run(line, to);
             return Optional.empty();
-        } catch (OperatorException e) {
-            if (e.failure().equals(Failure.INTERRUPTION) || Thread.interrupted()) {
+        } catch (FailureException e) {
+            if (e instanceof Interruption || Thread.interrupted()) {
                 throw new InterruptedException("Ctrl-C was pressed");
             }
             executor.report(e, to);

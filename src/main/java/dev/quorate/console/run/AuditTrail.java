@@ -1,6 +1,7 @@
 package dev.quorate.console.run;
 
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.view.PlanHash;
@@ -76,7 +77,7 @@ public final class AuditTrail {
 
     /** Only for commands that run a plan: the errors of others may quote values. */
     private static List<String> whyAPlanFailed(ParsedLine line, Exception thrown) {
-        if (!(thrown instanceof OperatorException failed)
+        if (!(thrown instanceof FailureException failed)
                 || !line.command().flags().contains(PlanHash.APPROVE)
                 || failed.failure().refusal() == Refusal.NOT_CONFIRMED) {
             return List.of();

@@ -2,7 +2,8 @@ package dev.quorate.console.run;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.console.line.ParsedLine;
 import dev.quorate.session.Session;
@@ -35,15 +36,15 @@ public record EtcdctlRun(LineExecutor executor, FailureReporter reporter, boolea
             return e.status();
         } catch (BrokenPipeException e) {
             return BrokenPipeException.STATUS;
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             return report(e, line, session, streams.error());
         }
     }
 
-    private int report(OperatorException thrown, ParsedLine line, Supplier<Session> session, Streams.Talk error) {
+    private int report(FailureException thrown, ParsedLine line, Supplier<Session> session, Streams.Talk error) {
         Failure failure = thrown.failure();
         int status = thrown.exitStatus();
-        if (failure.equals(Failure.INTERRUPTION) && handlesSignals(line)) {
+        if (Interruption.isSilent(thrown) && handlesSignals(line)) {
             error.line("Error: context canceled");
             status = ExitCode.ERROR.status();
         } else if (failure.exitCode() == ExitCode.BAD_CONNECTION) {

@@ -1,7 +1,6 @@
 package dev.quorate.console.run;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.kernel.output.Pager;
 import dev.quorate.kernel.output.PagerClosedException;
 import dev.quorate.kernel.output.RowCounter;
@@ -127,7 +126,7 @@ public record ExternalPager(String command, int columns, int rows) implements Pa
                 reading.join();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new OperatorException(Failure.INTERRUPTION, e);
+                throw new Interruption(e);
             }
         }
     }

@@ -2,6 +2,8 @@ package dev.quorate.console.run;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.EndOfInputException;
 import java.io.PrintWriter;
@@ -12,9 +14,9 @@ import java.nio.file.InvalidPathException;
 public final class FailureReporter {
 
     /** Converts {@code thrown} to a failure with a message for the operator. */
-    public OperatorException explain(Throwable thrown) {
+    public FailureException explain(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (cause instanceof OperatorException known) {
+            if (cause instanceof FailureException known) {
                 return known;
             }
             if (cause instanceof InvalidPathException) {
@@ -29,7 +31,7 @@ public final class FailureReporter {
                     ExitCode.INVALID_INPUT, "standard input has ended, an answer was expected", "pipe it in");
         }
         if (thrown instanceof InterruptedException) {
-            return new OperatorException(Failure.INTERRUPTION, thrown);
+            return new Interruption(thrown);
         }
         Failure internal = Failure.of(ExitCode.ERROR, "internal error: " + oneLine(thrown))
                 .withHint("this is a bug in quorate: run it again with --debug and report the output");
@@ -57,8 +59,8 @@ public final class FailureReporter {
     /**
      * Prints {@code failure} and its hint on separate lines. An interruption by Ctrl-C is only reported with {@code debug}.
      */
-    public void report(OperatorException failure, Streams.Talk error, boolean debug) {
-        if (failure.failure().equals(Failure.INTERRUPTION) && !debug) {
+    public void report(FailureException failure, Streams.Talk error, boolean debug) {
+        if (Interruption.isSilent(failure) && !debug) {
             return;
         }
         error.line("Error: " + failure.failure().what());

@@ -2,6 +2,7 @@ package dev.quorate.console.run;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.Pipeline.Target;
 import dev.quorate.kernel.output.Surface;
@@ -78,7 +79,7 @@ record FileOutput(Target.ToFile target, Streams streams) implements LineOutput {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             if (Thread.currentThread().isInterrupted()) {
-                throw new OperatorException(Failure.INTERRUPTION);
+                throw new Interruption();
             }
             begin();
             out.write(bytes, offset, length);

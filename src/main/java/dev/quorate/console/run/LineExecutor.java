@@ -2,6 +2,7 @@ package dev.quorate.console.run;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.console.line.BindException;
@@ -123,13 +124,13 @@ public final class LineExecutor {
         }
     }
 
-    private Outcome report(OperatorException failure, Streams streams, Session session) {
+    private Outcome report(FailureException failure, Streams streams, Session session) {
         reporter.report(failure, streams.error(), session.options().debug());
         return Outcome.failed(failure);
     }
 
     /** Reports the failure of a line of a script that continues. */
-    public void report(OperatorException failure, Streams streams) {
+    public void report(FailureException failure, Streams streams) {
         report(failure, streams, sessions.current());
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.console.run;
 
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Refusal;
 
 /**
@@ -18,7 +18,7 @@ public record Outcome(int status, boolean leave, boolean loginRefused) {
         this(status, leave, false);
     }
 
-    static Outcome failed(OperatorException failure) {
+    static Outcome failed(FailureException failure) {
         boolean loginRefused = failure.failure().refusal() == Refusal.WRONG_PASSWORD;
         return new Outcome(failure.exitStatus(), false, loginRefused);
     }

@@ -1,7 +1,6 @@
 package dev.quorate.console.run;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -99,7 +98,7 @@ final class OwnDescriptors implements Descriptors {
             try {
                 return in.read(bytes, offset, length);
             } catch (ClosedByInterruptException e) {
-                throw new OperatorException(Failure.INTERRUPTION, e);
+                throw new Interruption(e);
             }
         }
     }

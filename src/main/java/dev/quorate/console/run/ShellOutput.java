@@ -1,8 +1,8 @@
 package dev.quorate.console.run;
 
 import dev.quorate.base.concurrent.Lazy;
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.kernel.output.Surface;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.function.Supplier;
@@ -82,15 +82,14 @@ record ShellOutput(String text, Streams streams, Importance importance) implemen
     }
 
     private static boolean isInterruption(Exception e) {
-        return e instanceof InterruptedException
-                || e instanceof OperatorException failure && failure.failure().equals(Failure.INTERRUPTION);
+        return e instanceof InterruptedException || Interruption.isSilent(e);
     }
 
     /** Lets the reader end. The line has failed already, and its own failure is the one to report. */
     private void awaitAfter(SystemShell shell) throws InterruptedException {
         try {
             await(shell);
-        } catch (OperatorException _) {
+        } catch (FailureException _) {
             return;
         }
     }

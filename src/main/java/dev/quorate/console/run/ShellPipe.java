@@ -1,8 +1,7 @@
 package dev.quorate.console.run;
 
 import dev.quorate.base.concurrent.Lazy;
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
@@ -90,7 +89,7 @@ final class ShellPipe extends OutputStream {
             pieces.put(piece);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         }
     }
 

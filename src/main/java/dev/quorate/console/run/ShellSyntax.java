@@ -2,6 +2,7 @@ package dev.quorate.console.run;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ public final class ShellSyntax {
                     Failure.of(ExitCode.IO, "cannot start the system's shell: " + e.getMessage()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         }
     }
 }

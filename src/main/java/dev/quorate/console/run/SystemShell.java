@@ -2,6 +2,7 @@ package dev.quorate.console.run;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.JobScope;
 import dev.quorate.kernel.output.RawText;
@@ -110,7 +111,7 @@ final class SystemShell implements AutoCloseable {
             throw lost;
         }
         if (status == INTERRUPTED) {
-            throw new OperatorException(Failure.INTERRUPTION);
+            throw new Interruption();
         }
         if (status != 0) {
             throw OperatorException.passingOn(status, "the shell command ended with exit " + status);

@@ -1,7 +1,8 @@
 package dev.quorate.console.script;
 
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.OpenVariable;
@@ -101,11 +102,10 @@ final class ScriptRun {
         } catch (BindException e) {
             fail(e.asFailure().at(script.place(line)));
         } catch (InterruptedException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e).at(script.place(line));
+            throw new Interruption(e).at(script.place(line));
+        } catch (Interruption e) {
+            throw e.at(script.place(line));
         } catch (OperatorException e) {
-            if (e.failure().equals(Failure.INTERRUPTION)) {
-                throw e.at(script.place(line));
-            }
             fail(e.at(script.place(line)));
         }
         return Optional.empty();
@@ -137,10 +137,9 @@ final class ScriptRun {
             command(line);
         } catch (BindException e) {
             runner.executor().report(e.asFailure().at("on-error"), streams);
+        } catch (Interruption e) {
+            throw failure;
         } catch (OperatorException e) {
-            if (e.failure().equals(Failure.INTERRUPTION)) {
-                throw failure;
-            }
             runner.executor().report(e.at("on-error"), streams);
         } catch (LeaveException e) {
             runner.executor().report(failure, streams);
@@ -246,7 +245,7 @@ final class ScriptRun {
     private void include(Script script, Statement.Include include) {
         try {
             run(include.script(), include.script().statements());
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             throw e.at(script.place(include.source()));
         }
     }

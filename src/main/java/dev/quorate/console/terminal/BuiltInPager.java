@@ -1,7 +1,6 @@
 package dev.quorate.console.terminal;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.kernel.output.Pager;
 import dev.quorate.kernel.output.PagerClosedException;
 import dev.quorate.kernel.output.RowCounter;
@@ -30,7 +29,7 @@ record BuiltInPager(Terminal terminal) implements Pager {
             TerminalText.status(terminal, KEYS);
             return rowsOfKey();
         } catch (InterruptedIOException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         } finally {
             TerminalText.status(terminal, "");
             terminal.setAttributes(before);
@@ -44,7 +43,7 @@ record BuiltInPager(Terminal terminal) implements Pager {
                 case '\r', '\n', 'j' -> 1;
                 case 'a', 'G' -> Integer.MAX_VALUE;
                 case 'q', 'Q', -1 -> throw new PagerClosedException();
-                case CTRL_C -> throw new OperatorException(Failure.INTERRUPTION);
+                case CTRL_C -> throw new Interruption();
                 default -> 0;
             };
             if (rows > 0) {

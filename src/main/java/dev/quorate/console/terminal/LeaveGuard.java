@@ -1,6 +1,6 @@
 package dev.quorate.console.terminal;
 
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.console.jobs.JobStatus;
 import dev.quorate.console.jobs.Jobs;
 import dev.quorate.kernel.guard.Confirmation;
@@ -23,7 +23,7 @@ record LeaveGuard(Terminal terminal, TerminalQuestions questions, Jobs jobs) {
                     .nextLine("Stop " + which + " and leave? (yes/no) ")
                     .map(Confirmation::isYes)
                     .orElse(true);
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             Thread.interrupted();
             return false;
         }

@@ -1,7 +1,6 @@
 package dev.quorate.console.terminal;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.console.run.ExternalPager;
 import dev.quorate.console.run.OperatorTerminal;
 import dev.quorate.console.run.Questions;
@@ -143,7 +142,7 @@ final class LineStreams implements OperatorTerminal {
     public synchronized Optional<LiveScreen> openScreen() {
         waiting.end();
         if (cutOff) {
-            throw new OperatorException(Failure.INTERRUPTION);
+            throw new Interruption();
         }
         Optional<LiveScreen> opened = TerminalScreen.open(terminal, look);
         screen = opened.orElse(null);

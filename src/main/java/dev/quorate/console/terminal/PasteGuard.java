@@ -1,6 +1,6 @@
 package dev.quorate.console.terminal;
 
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.session.Protection.State;
@@ -46,7 +46,7 @@ final class PasteGuard {
     private boolean answer() {
         try {
             return Confirmation.isYes(questions.readLine("Run them? (yes/no) "));
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             // Ctrl-C and Ctrl-D mean no.
             return false;
         }

@@ -1,6 +1,7 @@
 package dev.quorate.console.terminal;
 
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.run.Questions;
 import dev.quorate.kernel.output.Visible;
@@ -91,8 +92,7 @@ final class TerminalQuestions implements Questions {
                     .map(line -> line.status().hiddenDuring(question))
                     .orElseGet(question));
         } catch (UserInterruptException e) {
-            throw new OperatorException(
-                    OperatorException.of(ExitCode.INTERRUPTED, "interrupted").failure(), e);
+            throw new Interruption(e);
         } catch (EndOfFileException e) {
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package dev.quorate.format.snapshot;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.bolt.DamagedException;
 import java.io.IOException;
@@ -126,7 +127,7 @@ public final class SnapshotFaults {
 
     private static OperatorException ioFailure(String what, IOException thrown, String hint) {
         if (thrown instanceof ClosedByInterruptException || thrown instanceof FileLockInterruptionException) {
-            return new OperatorException(Failure.INTERRUPTION, thrown);
+            throw new Interruption(thrown);
         }
         return new OperatorException(new Failure(what + ": " + reason(thrown), hint, ExitCode.IO), thrown);
     }

@@ -1,7 +1,6 @@
 package dev.quorate.kernel.output;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -108,7 +107,7 @@ public final class VisibleOutput extends OutputStream {
 
     private void piece(byte[] bytes, int offset, int length) throws IOException {
         if (interrupted.getAsBoolean()) {
-            throw new OperatorException(Failure.INTERRUPTION);
+            throw new Interruption();
         }
         byte[] whole = Arrays.copyOf(begun, begun.length + length);
         System.arraycopy(bytes, offset, whole, begun.length, length);

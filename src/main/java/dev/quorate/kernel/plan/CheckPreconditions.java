@@ -1,6 +1,5 @@
 package dev.quorate.kernel.plan;
 
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.util.List;
 
@@ -43,9 +42,6 @@ public record CheckPreconditions(String target, List<Stage> later) implements Ch
         try {
             return step.inspect();
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return StepState.unknownUntil(step.title());
         }
     }

@@ -1,6 +1,6 @@
 package dev.quorate.kernel.plan;
 
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import java.util.Optional;
 
 /**
@@ -14,7 +14,7 @@ final class Checkpoint {
     private final PlanQuestions operator;
     private final Condition due;
     private volatile boolean passed;
-    private Optional<OperatorException> refusal = Optional.empty();
+    private Optional<FailureException> refusal = Optional.empty();
 
     /** Whether the question is due. Checked only when a step has something to do. */
     @FunctionalInterface
@@ -40,7 +40,7 @@ final class Checkpoint {
         if (!passed && due.holds()) {
             try {
                 operator.ask(question);
-            } catch (OperatorException e) {
+            } catch (FailureException e) {
                 refusal = Optional.of(e);
                 throw e;
             }

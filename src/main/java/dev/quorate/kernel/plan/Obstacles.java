@@ -2,6 +2,7 @@ package dev.quorate.kernel.plan;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -81,7 +82,7 @@ public record Obstacles(List<StepOutcome> outcomes) {
     }
 
     /** Adds {@code later}, a failure that these obstacles may have caused. The obstacles come first. */
-    public OperatorException with(OperatorException later) {
+    public FailureException with(OperatorException later) {
         return failure()
                 .flatMap(first -> StageFailure.together(List.of(first, later)))
                 .orElse(later);

@@ -1,8 +1,8 @@
 package dev.quorate.kernel.plan;
 
 import dev.quorate.base.concurrent.ParallelWork;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import java.time.Clock;
 import java.time.Duration;
@@ -36,8 +36,8 @@ public final class PlanRunner {
     /**
      * Runs the plan.
      *
-     * @throws OperatorException naming the stage, the targets that failed, and how to continue; with
-     *     {@link ExitCode#INTERRUPTED} if the thread was interrupted
+     * @throws OperatorException naming the stage, the targets that failed, and how to continue
+     * @throws Interruption if the thread was interrupted
      */
     public PlanReport run(Plan plan, PlanListener listener) {
         return run(plan, listener, PlanQuestions.NONE);
@@ -61,7 +61,7 @@ public final class PlanRunner {
      * includes it. A step may fail to inspect its target only because an earlier one has not run yet: if an earlier one
      * has something to do, the state is reported as unknown until then.
      *
-     * @throws OperatorException with {@link ExitCode#INTERRUPTED} if the operator interrupted it
+     * @throws Interruption if the operator interrupted it
      */
     public PlanReport preview(Plan plan, PlanListener listener) {
         RunMode looking = new RunMode(
@@ -85,7 +85,7 @@ public final class PlanRunner {
     /** Turns the outcomes of a stage into an exception, if the stage failed. */
     @FunctionalInterface
     private interface FailureRule {
-        Optional<OperatorException> of(Plan plan, Stage stage, List<StepOutcome> outcomes);
+        Optional<FailureException> of(Plan plan, Stage stage, List<StepOutcome> outcomes);
     }
 
     /**
@@ -112,13 +112,13 @@ public final class PlanRunner {
         Instant start = clock.instant();
         listener.planStarted(plan);
         List<StepOutcome> outcomes = new ArrayList<>();
-        Map<String, OperatorException> broken = new LinkedHashMap<>();
+        Map<String, FailureException> broken = new LinkedHashMap<>();
         for (Stage stage : plan.stages()) {
             if (stage.branch().filter(broken::containsKey).isPresent()) {
                 continue;
             }
             List<StepOutcome> taken = takeStage(plan, stage, listener, mode.after(outcomes));
-            Optional<OperatorException> failure = mode.failureRule().of(plan, stage, taken);
+            Optional<FailureException> failure = mode.failureRule().of(plan, stage, taken);
             if (failure.isPresent()) {
                 broken.put(branchToLeaveOut(stage, failure.get()), failure.get());
             }
@@ -132,8 +132,8 @@ public final class PlanRunner {
         return report;
     }
 
-    private static String branchToLeaveOut(Stage stage, OperatorException failure) {
-        if (failure.failure().exitCode() == ExitCode.INTERRUPTED) {
+    private static String branchToLeaveOut(Stage stage, FailureException failure) {
+        if (failure.stoppedByOperator()) {
             throw failure;
         }
         return stage.branch().orElseThrow(() -> failure);
@@ -161,8 +161,7 @@ public final class PlanRunner {
         return switch (stage.order()) {
             case PARALLEL -> parallel.all(inOrder, work.on());
             case ONE_BY_ONE -> oneByOne(inOrder, work, _ -> work.stops());
-            case EACH_IN_TURN ->
-                oneByOne(inOrder, work, failure -> failure.failure().exitCode() == ExitCode.INTERRUPTED);
+            case EACH_IN_TURN -> oneByOne(inOrder, work, FailureException::stoppedByOperator);
         };
     }
 
@@ -196,7 +195,7 @@ public final class PlanRunner {
                 .toList();
     }
 
-    private static List<StepOutcome> oneByOne(List<StepRun> runs, Work work, Predicate<OperatorException> ends)
+    private static List<StepOutcome> oneByOne(List<StepRun> runs, Work work, Predicate<FailureException> ends)
             throws InterruptedException {
         List<StepOutcome> outcomes = new ArrayList<>();
         for (StepRun run : runs) {
@@ -209,8 +208,8 @@ public final class PlanRunner {
         return outcomes;
     }
 
-    private static OperatorException interrupted(Plan plan, Stage stage, InterruptedException cause) {
+    private static Interruption interrupted(Plan plan, Stage stage, InterruptedException cause) {
         String what = "%s was interrupted during: %s".formatted(plan.name(), stage.title());
-        return new OperatorException(new Failure(what, plan.goOn() + " to go on", ExitCode.INTERRUPTED), cause);
+        return new Interruption(what, plan.goOn() + " to go on", cause);
     }
 }

@@ -1,8 +1,8 @@
 package dev.quorate.kernel.plan;
 
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,38 +17,38 @@ final class StageFailure {
     private StageFailure() {}
 
     /** Finds an interruption by the operator. It is the only failure that ends a preview. */
-    static Optional<OperatorException> ofInterruption(Plan plan, Stage stage, List<StepOutcome> outcomes) {
+    static Optional<FailureException> ofInterruption(Plan plan, Stage stage, List<StepOutcome> outcomes) {
         return outcomes.stream()
                 .flatMap(outcome -> outcome.failure().stream())
-                .filter(failure -> failure.failure().exitCode() == ExitCode.INTERRUPTED)
+                .filter(Interruption.class::isInstance)
                 .findFirst();
     }
 
     /** Combines {@code failures} into one. The first decides the exit code. */
-    static Optional<OperatorException> together(Collection<OperatorException> failures) {
-        List<OperatorException> all = List.copyOf(failures);
+    static Optional<FailureException> together(Collection<FailureException> failures) {
+        List<FailureException> all = List.copyOf(failures);
         if (all.size() < 2) {
             return all.stream().findFirst();
         }
         Set<String> hints = new LinkedHashSet<>();
         all.forEach(each -> Optional.ofNullable(each.failure().hint()).ifPresent(hints::add));
         String what = all.stream().map(each -> each.failure().what()).collect(Collectors.joining("\n"));
-        OperatorException first = all.getFirst();
-        return Optional.of(new OperatorException(
-                new Failure(what, String.join("; then ", hints), first.failure().exitCode()), first));
+        FailureException first = all.getFirst();
+        return Optional.of(first.describedAs(
+                new Failure(what, String.join("; then ", hints), first.failure().exitCode())));
     }
 
-    static Optional<OperatorException> of(Plan plan, Stage stage, List<StepOutcome> outcomes) {
+    static Optional<FailureException> of(Plan plan, Stage stage, List<StepOutcome> outcomes) {
         List<StepOutcome> failed = outcomes.stream()
                 .filter(outcome -> outcome.failure().isPresent())
                 .toList();
         if (failed.isEmpty()) {
             return Optional.empty();
         }
-        OperatorException first = failed.getFirst().failure().orElseThrow();
+        FailureException first = failed.getFirst().failure().orElseThrow();
         Failure failure = new Failure(
                 what(plan, stage, failed), hint(plan, failed), first.failure().exitCode());
-        return Optional.of(new OperatorException(failure, first));
+        return Optional.of(first.describedAs(failure));
     }
 
     private static String what(Plan plan, Stage stage, List<StepOutcome> failed) {

@@ -1,6 +1,6 @@
 package dev.quorate.kernel.plan;
 
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param failure why the step failed; empty if it is done or was only inspected
  */
 public record StepOutcome(
-        Step step, StepState before, boolean changed, Optional<OperatorException> failure, Duration took) {
+        Step step, StepState before, boolean changed, Optional<FailureException> failure, Duration took) {
 
     /** Whether the step was refused. Any other failure means that it could not inspect or change its target. */
     public boolean refused() {
@@ -45,7 +45,7 @@ public record StepOutcome(
         return new StepOutcome(step, before, true, Optional.empty(), took);
     }
 
-    static StepOutcome failed(Step step, StepState before, OperatorException failure, Duration took) {
+    static StepOutcome failed(Step step, StepState before, FailureException failure, Duration took) {
         return new StepOutcome(step, before, false, Optional.of(failure), took);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.kernel.plan;
 
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import java.time.Clock;
 import java.time.Duration;
@@ -60,9 +61,7 @@ final class StepRun {
 
     private static boolean couldNotLook(StepOutcome outcome) {
         return outcome.before() instanceof StepState.UnknownUntil
-                && outcome.failure()
-                        .filter(failure -> failure.failure().exitCode() != ExitCode.INTERRUPTED)
-                        .isPresent();
+                && outcome.failure().filter(OperatorException.class::isInstance).isPresent();
     }
 
     /** The step's turn; 0 if it cannot be determined. The cause is reported when the step is inspected. */
@@ -91,7 +90,7 @@ final class StepRun {
                 case StepState.UnknownUntil unknown -> answer.to(unknown);
                 case StepState.Blocked blocked -> failed(found, blocked.failure());
             };
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             return failed(found, e);
         }
     }
@@ -128,7 +127,7 @@ final class StepRun {
         return outcome;
     }
 
-    private StepOutcome failed(StepState found, OperatorException failure) {
+    private StepOutcome failed(StepState found, FailureException failure) {
         return StepOutcome.failed(step, found, failure, took());
     }
 

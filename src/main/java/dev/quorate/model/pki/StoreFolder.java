@@ -2,6 +2,7 @@ package dev.quorate.model.pki;
 
 import dev.quorate.adapter.x509.FolderFailures;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.LockFile;
 import dev.quorate.base.files.PrivateFiles;
@@ -114,7 +115,7 @@ final class StoreFolder {
                 transaction.commit(entries.stream().map(StoreIndex::format).toList());
             });
         } catch (InterruptedIOException | ClosedByInterruptException e) {
-            throw new OperatorException(interrupted("writing").failure(), e);
+            throw interrupted("writing", e);
         } catch (IOException e) {
             throw FolderFailures.of("write", directory, e);
         }
@@ -138,7 +139,7 @@ final class StoreFolder {
             threads.lockInterruptibly();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(interrupted("waiting to write").failure(), e);
+            throw interrupted("waiting to write", e);
         }
         try {
             withFileLocked(work);
@@ -147,18 +148,18 @@ final class StoreFolder {
         }
     }
 
-    private OperatorException interrupted(String doing) {
-        return OperatorException.of(
-                ExitCode.INTERRUPTED,
+    private Interruption interrupted(String doing, Exception cause) {
+        return new Interruption(
                 "interrupted while " + doing + " to " + directory,
-                "either all of the change was made or none: see pki list");
+                "either all of the change was made or none: see pki list",
+                cause);
     }
 
     private void withFileLocked(Locked work) throws IOException {
         try (LockFile _ = LockFile.take(file(LOCK))) {
             work.run();
         } catch (FileLockInterruptionException e) {
-            throw new OperatorException(interrupted("waiting to write").failure(), e);
+            throw interrupted("waiting to write", e);
         } catch (OverlappingFileLockException e) {
             throw new OperatorException(
                     OperatorException.of(ExitCode.ERROR, "another command is writing to " + directory)

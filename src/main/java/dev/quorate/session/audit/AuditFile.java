@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -143,7 +144,7 @@ public record AuditFile(Path path) {
 
     private static void split(byte[] bytes, int count, StringBuilder line, Consumer<String> reader) {
         if (Thread.currentThread().isInterrupted()) {
-            throw new OperatorException(Failure.INTERRUPTION);
+            throw new Interruption();
         }
         for (int index = 0; index < count; index++) {
             if (bytes[index] == '\n') {

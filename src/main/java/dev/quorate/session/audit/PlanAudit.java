@@ -2,7 +2,7 @@ package dev.quorate.session.audit;
 
 import dev.quorate.adapter.remote.AuditedHost;
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
@@ -46,7 +46,7 @@ public final class PlanAudit implements PlanListener {
             Step step = outcome.step();
             record(
                     new AuditEvent(Kind.STEP, id, step.target(), step.title(), notes(outcome)),
-                    outcome.failure().map(OperatorException::exitStatus).orElse(0),
+                    outcome.failure().map(FailureException::exitStatus).orElse(0),
                     outcome.took());
         }
     }

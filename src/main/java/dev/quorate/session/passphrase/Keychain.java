@@ -2,6 +2,7 @@ package dev.quorate.session.passphrase;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.Quoting;
 import java.io.IOException;
@@ -29,7 +30,7 @@ public final class Keychain {
         } catch (IOException e) {
             throw new OperatorException(Failure.of(ExitCode.IO, "cannot read the keychain: " + e.getMessage()), e);
         } catch (InterruptedException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.session.undo;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
@@ -98,7 +99,7 @@ public final class KeyRestore {
         try {
             changes.accept(writes::add);
             writes.flush();
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             if (writes.written() > 0) {
                 line.note(
                         writes.written()

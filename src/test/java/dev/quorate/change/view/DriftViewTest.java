@@ -28,10 +28,11 @@ class DriftViewTest {
     private record Found(String title, String target, StepState state, boolean changes, boolean exposesSecrets)
             implements Step {
 
-    @Override
-    public StepLabel label() {
-        return new StepLabel(title, target);
-    }
+        @Override
+        public StepLabel label() {
+            return new StepLabel(title, target);
+        }
+
         static Found of(String title, String target, StepState state) {
             return new Found(title, target, state, true, false);
         }

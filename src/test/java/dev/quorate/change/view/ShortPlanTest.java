@@ -34,10 +34,11 @@ class ShortPlanTest {
 
     private record Found(String title, String target, StepState state) implements Step {
 
-    @Override
-    public StepLabel label() {
-        return new StepLabel(title, target);
-    }
+        @Override
+        public StepLabel label() {
+            return new StepLabel(title, target);
+        }
+
         @Override
         public StepState inspect() {
             return state;

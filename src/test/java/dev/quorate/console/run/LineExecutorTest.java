@@ -3,8 +3,7 @@ package dev.quorate.console.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.console.line.Lexer;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
@@ -237,7 +236,7 @@ class LineExecutorTest {
                 home,
                 CommandSpec.named("linger", "Lingers").effect(Effect.WRITES).runs(line -> {
                     Thread.currentThread().interrupt();
-                    throw new OperatorException(Failure.INTERRUPTION);
+                    throw new Interruption();
                 }));
 
         shell.run("linger", streams);

@@ -3,8 +3,7 @@ package dev.quorate.kernel.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,9 +70,7 @@ class VisibleOutputTest {
         write("before");
         interrupted.set(true);
 
-        assertThatThrownBy(() -> write("after"))
-                .isInstanceOfSatisfying(
-                        OperatorException.class, e -> assertThat(e.failure()).isEqualTo(Failure.INTERRUPTION));
+        assertThatThrownBy(() -> write("after")).matches(Interruption::isSilent);
         output.flush();
         assertThat(shown.toString(StandardCharsets.UTF_8)).isEqualTo("before");
     }

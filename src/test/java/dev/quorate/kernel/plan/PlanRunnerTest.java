@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -131,10 +133,12 @@ class PlanRunnerTest {
 
     @Test
     void whatAPreviewCannotLookAtWaitsForTheEarlierStepThatMayMendIt() {
-        Plan mendable = plan(Stage.of(step("a", StepState.needed("is broken"))), Stage.of(new Blind(ExitCode.ERROR)));
-        Plan hopeless = plan(Stage.of(step("a", StepState.done())), Stage.of(new Blind(ExitCode.ERROR)));
-        Plan interrupted =
-                plan(Stage.of(step("a", StepState.needed("is broken"))), Stage.of(new Blind(ExitCode.INTERRUPTED)));
+        var dark = OperatorException.of(ExitCode.ERROR, "it is dark");
+        Plan mendable = plan(Stage.of(step("a", StepState.needed("is broken"))), Stage.of(new Blind(dark)));
+        Plan hopeless = plan(Stage.of(step("a", StepState.done())), Stage.of(new Blind(dark)));
+        Plan interrupted = plan(
+                Stage.of(step("a", StepState.needed("is broken"))),
+                Stage.of(new Blind(new Interruption("it is dark", null, null))));
 
         assertThat(runner.preview(mendable, PlanListener.NONE)
                         .outcomes()
@@ -199,7 +203,7 @@ class PlanRunnerTest {
         Plan refused = plan(Stage.of(step("a", StepState.blocked("the stone is glued", "call the mason"))));
         Plan both = plan(
                 Stage.of(step("a", StepState.blocked("the stone is glued", "call the mason"))),
-                Stage.of(new Blind(ExitCode.ERROR)));
+                Stage.of(new Blind(OperatorException.of(ExitCode.ERROR, "it is dark"))));
 
         assertThat(failure(refused).exitCode()).isEqualTo(Obstacles.REFUSED);
         Failure told = failure(both);
@@ -254,10 +258,10 @@ class PlanRunnerTest {
     void anInterruptionReachesEveryStepAndIsReported() throws Exception {
         CountDownLatch begun = new CountDownLatch(2);
         Stage stage = Stage.parallel(List.of("a", "b"), target -> new Endless(target, begun, events));
-        List<OperatorException> thrown = new ArrayList<>();
+        List<Interruption> thrown = new ArrayList<>();
         Thread operator = Thread.ofPlatform()
-                .start(() -> thrown.add(catchThrowableOfType(
-                        OperatorException.class, () -> runner.run(plan(stage), PlanListener.NONE))));
+                .start(() -> thrown.add(
+                        catchThrowableOfType(Interruption.class, () -> runner.run(plan(stage), PlanListener.NONE))));
 
         begun.await();
         operator.interrupt();
@@ -327,7 +331,7 @@ class PlanRunnerTest {
         public void apply() {}
     }
 
-    private record Blind(ExitCode exitCode) implements Step {
+    private record Blind(FailureException failure) implements Step {
 
         @Override
         public StepLabel label() {
@@ -336,7 +340,7 @@ class PlanRunnerTest {
 
         @Override
         public StepState inspect() {
-            throw OperatorException.of(exitCode, "it is dark");
+            throw failure;
         }
 
         @Override

@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.grpc.proto.StatusRequest;
 import dev.quorate.adapter.etcd.grpc.proto.StatusResponse;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import io.grpc.Deadline;
@@ -37,7 +38,7 @@ final class CallFailures {
         try {
             return new OperatorException(failure(rpc, failure), failure);
         } catch (InterruptedException e) {
-            return Calls.interrupted(e);
+            throw new Interruption(e);
         } catch (OperatorException e) {
             return e;
         }

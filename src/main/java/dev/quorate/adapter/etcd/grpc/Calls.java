@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Sleeper;
@@ -67,7 +68,7 @@ final class Calls {
         } catch (CallFailedException e) {
             throw failures().explain(rpc, e);
         } catch (InterruptedException e) {
-            throw interrupted(e);
+            throw new Interruption(e);
         }
     }
 
@@ -140,10 +141,6 @@ final class Calls {
 
     Deadline deadline() {
         return Deadline.after(settings.timeouts().command().toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    static OperatorException interrupted(InterruptedException cause) {
-        return new OperatorException(Failure.INTERRUPTION, cause);
     }
 
     private <Q, A> A untilAnswered(Rpc<Q, A> rpc, Q request) throws CallFailedException, InterruptedException {

@@ -3,6 +3,7 @@ package dev.quorate.adapter.etcd.grpc;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import io.grpc.Status;
 import java.time.Duration;
@@ -204,7 +205,7 @@ final class Channels implements AutoCloseable {
 
     private synchronized EndpointChannel of(Endpoint endpoint) {
         if (closed) {
-            throw OperatorException.of(ExitCode.INTERRUPTED, "the connection was closed");
+            throw new Interruption("the connection was closed", null, null);
         }
         return channels.computeIfAbsent(endpoint, key -> new EndpointChannel(key, () -> maker.open(key)));
     }

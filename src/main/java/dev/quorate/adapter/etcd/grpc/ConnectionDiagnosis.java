@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import java.security.cert.X509Certificate;
@@ -84,7 +85,7 @@ final class ConnectionDiagnosis {
             look.cancel(true);
             return EndpointProbe.silent(dialTimeout);
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof OperatorException explained) {
+            if (e.getCause() instanceof FailureException explained) {
                 throw explained;
             }
             throw new IllegalStateException(e.getCause());

@@ -1,6 +1,7 @@
 package dev.quorate.adapter.etcd.grpc;
 
 import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.base.failure.Interruption;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeResponse;
 import java.util.List;
@@ -60,7 +61,7 @@ final class FetchedPages implements PageSource {
             return task.get();
         } catch (InterruptedException e) {
             task.cancel(true);
-            throw Calls.interrupted(e);
+            throw new Interruption(e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException thrown) {
                 throw thrown;

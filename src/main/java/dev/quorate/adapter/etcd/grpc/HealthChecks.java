@@ -1,6 +1,7 @@
 package dev.quorate.adapter.etcd.grpc;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.FairStopwatch;
 import java.net.URI;
@@ -120,7 +121,7 @@ record HealthChecks(HttpPages pages) {
         } catch (ExecutionException e) {
             return Page.UNKNOWN;
         } catch (InterruptedException e) {
-            throw Calls.interrupted(e);
+            throw new Interruption(e);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.adapter.etcd.grpc;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -55,7 +56,7 @@ final class MetricsPage implements AutoCloseable {
         } catch (IOException e) {
             throw failed(page, String.valueOf(e.getMessage()), e);
         } catch (InterruptedException e) {
-            throw Calls.interrupted(e);
+            throw new Interruption(e);
         }
     }
 

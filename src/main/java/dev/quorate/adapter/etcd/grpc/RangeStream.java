@@ -1,6 +1,7 @@
 package dev.quorate.adapter.etcd.grpc;
 
 import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.base.failure.Interruption;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseOp;
@@ -58,7 +59,7 @@ final class RangeStream implements AutoCloseable {
         } catch (CallFailedException e) {
             return Optional.empty();
         } catch (InterruptedException e) {
-            throw Calls.interrupted(e);
+            throw new Interruption(e);
         }
     }
 
@@ -73,7 +74,7 @@ final class RangeStream implements AutoCloseable {
             return Optional.empty();
         } catch (InterruptedException e) {
             stream.close();
-            throw Calls.interrupted(e);
+            throw new Interruption(e);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.Watches;
 import dev.quorate.adapter.etcd.grpc.proto.WatchAnswer;
 import dev.quorate.adapter.etcd.grpc.proto.WatchCreateRequest;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import io.etcd.jetcd.api.Event;
 import io.grpc.Status;
@@ -56,7 +57,7 @@ final class RunningWatch implements Watches.Watch {
         } catch (CallFailedException e) {
             throw calls.failures().explain(RPC, e);
         } catch (InterruptedException e) {
-            throw Calls.interrupted(e);
+            throw new Interruption(e);
         }
     }
 

@@ -65,7 +65,7 @@ final class SameCluster implements EndpointChoice {
         try {
             return calls.channels().connect(left, avoided);
         } catch (OperatorException e) {
-            throw e.failure().exitCode() == ExitCode.INTERRUPTED ? e : new OperatorException(refusal, e);
+            throw new OperatorException(refusal, e);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.adapter.etcd.grpc;
 
 import com.google.protobuf.ByteString;
 import dev.quorate.adapter.etcd.Maintenance;
+import dev.quorate.base.failure.Interruption;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
@@ -35,7 +36,7 @@ final class SnapshotDownload {
         } catch (CallFailedException e) {
             throw calls.failures().explain(SNAPSHOT, e);
         } catch (InterruptedException e) {
-            throw Calls.interrupted(e);
+            throw new Interruption(e);
         }
     }
 

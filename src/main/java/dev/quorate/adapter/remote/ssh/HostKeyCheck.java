@@ -1,6 +1,6 @@
 package dev.quorate.adapter.remote.ssh;
 
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                 return true;
             }
             return checked.standing() == SeenHostKey.Standing.KNOWN;
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

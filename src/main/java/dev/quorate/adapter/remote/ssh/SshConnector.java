@@ -2,6 +2,7 @@ package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.util.List;
@@ -36,7 +37,7 @@ final class SshConnector {
                 logIn(client, stop);
             }
             return connection;
-        } catch (OperatorException | InterruptedException e) {
+        } catch (FailureException | InterruptedException e) {
             connection.close();
             throw e;
         }

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.remote.ssh;
 
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.util.Optional;
@@ -30,7 +31,7 @@ final class SshHandshake {
             try {
                 join(client, before);
                 return Optional.of(client);
-            } catch (OperatorException e) {
+            } catch (FailureException e) {
                 throw e;
             } catch (IOException | RuntimeException e) { // sshj throws an IllegalStateException if the server has gone
                 throw watch.explain(e);

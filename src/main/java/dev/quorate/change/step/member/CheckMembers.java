@@ -2,7 +2,6 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.RunningCluster;
@@ -75,9 +74,6 @@ public record CheckMembers(
                     ? Optional.of(state)
                     : Optional.empty();
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return Optional.empty();
         }
     }

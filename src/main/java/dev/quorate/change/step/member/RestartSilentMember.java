@@ -55,9 +55,6 @@ public final class RestartSilentMember implements Step {
             client.membership().list(false);
             return true;
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return e.failure().exitCode() != ExitCode.BAD_CONNECTION;
         }
     }

@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
 import dev.quorate.base.concurrent.Rollback;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import java.util.UUID;
@@ -65,15 +66,13 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings, String passwo
             });
             as(login, access -> access.deleteUser(USER)); // only the role root may do this
             rollback.cancel();
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
 
-            throw new OperatorException(
-                    new Failure(
-                            "authentication stays disabled, because the trial login failed: "
-                                    + e.failure().what(),
-                            "set a password with 'user passwd root', and log in with it",
-                            e.failure().exitCode()),
-                    e);
+            throw e.describedAs(new Failure(
+                    "authentication stays disabled, because the trial login failed: "
+                            + e.failure().what(),
+                    "set a password with 'user passwd root', and log in with it",
+                    e.failure().exitCode()));
         } finally {
             rollback.close(); // its failure matters more than that of the login
         }
@@ -90,15 +89,12 @@ record AuthTrial(EtcdClientFactory clients, EtcdSettings settings, String passwo
         try {
             as(isRefused(temporary) ? login : settings.withCredentials(temporary), Access::disable);
             as(settings, AuthTrial::deleteUser);
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             undoFailed.set(true);
-            throw new OperatorException(
-                    new Failure(
-                            "authentication may still be enabled: "
-                                    + e.failure().what(),
-                            "if 'auth status' still says so in a minute, run 'auth disable --user root'; if root cannot log in, run 'recover'",
-                            e.failure().exitCode()),
-                    e);
+            throw e.describedAs(new Failure(
+                    "authentication may still be enabled: " + e.failure().what(),
+                    "if 'auth status' still says so in a minute, run 'auth disable --user root'; if root cannot log in, run 'recover'",
+                    e.failure().exitCode()));
         }
     }
 

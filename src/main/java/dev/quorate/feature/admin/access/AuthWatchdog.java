@@ -3,7 +3,7 @@ package dev.quorate.feature.admin.access;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.concurrent.Daemons;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
 import java.io.DataInputStream;
@@ -137,7 +137,7 @@ final class AuthWatchdog {
         try {
             trial.undo(login);
             return true;
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             return false;
         }
     }

@@ -1,6 +1,7 @@
 package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.NodeLayout;
@@ -143,7 +144,7 @@ record ClusterDown(
 
     /** Adds what to do if the member's host does not come back. */
     @Override
-    public OperatorException explained(OperatorException failure) {
+    public FailureException explained(FailureException failure) {
         if (member.isEmpty() || !failure.failure().exitCode().equals(Obstacles.UNSEEN)) {
             return failure;
         }

@@ -36,9 +36,6 @@ record MemberLogin(ClusterSpec spec, Path directory) {
                 try {
                     return copy(open.of(member), member);
                 } catch (OperatorException e) {
-                    if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                        throw e;
-                    }
                     failures.add(e.failure().what());
                 }
             }

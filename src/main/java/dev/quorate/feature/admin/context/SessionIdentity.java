@@ -5,7 +5,6 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.Validity;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.kernel.output.LineSink;
@@ -72,7 +71,7 @@ record SessionIdentity(Sessions sessions, Connections connections, Clock clock) 
                     .map(roles -> roles.isEmpty() ? "none" : String.join(", ", roles))
                     .orElse("unknown: no user name; log in with set user NAME");
         } catch (OperatorException e) {
-            if (e.failure().equals(Failure.INTERRUPTION) || e.failure().refusal() == Refusal.WRONG_PASSWORD) {
+            if (e.failure().refusal() == Refusal.WRONG_PASSWORD) {
                 throw e;
             }
             return "unknown: " + e.failure().what();
@@ -84,7 +83,7 @@ record SessionIdentity(Sessions sessions, Connections connections, Clock clock) 
         try {
             return !access.status().enabled();
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.BAD_CONNECTION || e.failure().equals(Failure.INTERRUPTION)) {
+            if (e.failure().exitCode() == ExitCode.BAD_CONNECTION) {
                 throw e;
             }
             return false;

@@ -2,7 +2,6 @@ package dev.quorate.feature.admin.hosts;
 
 import dev.quorate.adapter.remote.ssh.SshSettings;
 import dev.quorate.base.concurrent.ParallelWork;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import java.util.List;
@@ -35,9 +34,6 @@ record CommandAnswer<T>(String host, Optional<T> value, Optional<Failure> failur
         try {
             return new CommandAnswer<>(host.name(), Optional.of(work.on(host)), Optional.empty());
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return new CommandAnswer<>(host.name(), Optional.empty(), Optional.of(e.failure()));
         }
     }

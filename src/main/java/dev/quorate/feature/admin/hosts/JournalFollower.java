@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.hosts;
 import dev.quorate.adapter.remote.CommandOutput;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import java.io.ByteArrayOutputStream;
@@ -46,7 +47,7 @@ final class JournalFollower {
             try {
                 once();
                 lose("its journalctl was ended");
-            } catch (OperatorException e) {
+            } catch (FailureException e) {
                 if (!followed || e.failure().exitCode() != ExitCode.BAD_CONNECTION) {
                     note.accept("%s is not followed: %s"
                             .formatted(host.name(), e.failure().what()));

@@ -2,7 +2,6 @@ package dev.quorate.feature.admin.member;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.PeerUrls;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.home.ClusterHome;
@@ -47,9 +46,6 @@ record ManualStart(SharedServices shared) {
                         .formatted(cluster.spec().name()));
             }
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             line.note(
                     "warning: its host may refuse to start it without data, and then says in its journal what to delete: "
                             + e.failure().what());

@@ -48,9 +48,6 @@ record ApiServerPause(String cluster, PkiStore store, Supplier<EtcdClient> conne
         try {
             return follows(phase);
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return true;
         }
     }

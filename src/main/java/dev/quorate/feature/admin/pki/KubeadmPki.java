@@ -66,9 +66,6 @@ record KubeadmPki(SharedServices shared) {
         try {
             return new Answer(rows(NodeCertificates.of(layout)), Optional.empty());
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return new Answer(List.of(), Optional.of(e.failure().what()));
         }
     }

@@ -2,7 +2,6 @@ package dev.quorate.feature.admin.space;
 
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.hosts.ClusterHosts;
 import dev.quorate.change.hosts.ClusterHosts.Hosts;
@@ -37,9 +36,6 @@ record HostDisk(ClusterSpec spec, ClusterHosts hosts) implements FreeDisk {
             CommandResult answer = open.of(node).run(ShellCommand.reads("df", "-Pk", data));
             return answer.succeeded() ? available(answer.text()) : Optional.empty();
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return Optional.empty();
         }
     }

@@ -4,7 +4,6 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.adapter.etcd.RangeResponse;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import java.util.Comparator;
@@ -61,9 +60,6 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, O
         try {
             return deleted(now);
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return Optional.empty();
         }
     }

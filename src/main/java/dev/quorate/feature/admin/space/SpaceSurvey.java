@@ -96,9 +96,6 @@ final class SpaceSurvey {
         try {
             return Optional.of(question.apply(connections.client()));
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return Optional.empty();
         }
     }

@@ -68,7 +68,7 @@ record DeletionSearch(EtcdClient client, KubeRegistry now, WantedObject wanted) 
                     .orElse(failure);
         } catch (OperatorException e) {
             failure.addSuppressed(e);
-            return e.failure().exitCode() == ExitCode.INTERRUPTED ? e : failure;
+            return failure;
         }
     }
 

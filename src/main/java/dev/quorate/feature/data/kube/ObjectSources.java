@@ -155,9 +155,6 @@ record ObjectSources(
                 new SnapshotObjects(new SnapshotPast(name, folder().existing(name), 0, () -> {}), now.prefix())) {
             return wanted.in(objects).filter(found -> !found.isTerminating()).isPresent();
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return false;
         }
     }

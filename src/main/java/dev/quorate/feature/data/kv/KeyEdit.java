@@ -12,6 +12,7 @@ import dev.quorate.adapter.etcd.TxnRequest;
 import dev.quorate.adapter.etcd.TxnResponse;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
@@ -110,10 +111,10 @@ final class KeyEdit {
         TxnResponse response;
         try {
             response = connections.client().keys().transact(change.request());
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             String known = e.failure().hint();
             String hint = (known == null ? "" : known + "; ") + whereItIs(file.keep());
-            throw new OperatorException(e.failure().withHint(hint), e);
+            throw e.describedAs(e.failure().withHint(hint));
         }
         if (!response.succeeded()) {
             throw OperatorException.of(

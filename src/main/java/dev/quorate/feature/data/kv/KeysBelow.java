@@ -4,7 +4,6 @@ import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.adapter.etcd.RangeRequest;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
@@ -37,9 +36,6 @@ record KeysBelow(Keys keys) {
                             .withSerializable(true))
                     .count();
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return 0;
         }
     }

@@ -6,7 +6,6 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
-import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
@@ -51,7 +50,7 @@ final class UndoOffers {
             return connections.client().keys().range(request).keyValues().stream()
                     .anyMatch(found -> found.version() > 1);
         } catch (OperatorException e) {
-            passInterruption(e);
+
             return false;
         }
     }
@@ -76,14 +75,8 @@ final class UndoOffers {
             return "to undo it later: kv revert --undo-file "
                     + Quoting.of(file.path().toString());
         } catch (IOException | OperatorException e) {
-            passInterruption(e);
-            return "Warning: the keys were deleted, but no undo file was written: " + e.getMessage();
-        }
-    }
 
-    private static void passInterruption(Exception thrown) {
-        if (thrown instanceof OperatorException known && known.failure().equals(Failure.INTERRUPTION)) {
-            throw known;
+            return "Warning: the keys were deleted, but no undo file was written: " + e.getMessage();
         }
     }
 

@@ -3,6 +3,8 @@ package dev.quorate.feature.data.lock;
 import dev.quorate.adapter.etcd.Leases;
 import dev.quorate.adapter.etcd.Leases.Granted;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import java.time.Duration;
@@ -97,10 +99,9 @@ final class LeaseSession implements AutoCloseable {
                 return true;
             });
             return true;
+        } catch (Interruption e) {
+            throw new InterruptedException();
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw new InterruptedException();
-            }
             return false;
         }
     }
@@ -114,7 +115,7 @@ final class LeaseSession implements AutoCloseable {
         renewal.interrupt();
         try {
             leases.revoke(id);
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             lost.complete(null); // if the lease still exists, it expires at the end of its time to live
         }
     }

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import java.util.HashSet;
 import java.util.Set;
@@ -41,10 +42,10 @@ final class SelfCheck {
     private MemberList membersOfDestination() {
         try {
             return destination.membership().list(false);
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             Failure failure = e.failure();
             String hint = failure.hint() == null ? null : failure.hint().replaceAll(OWN_FLAG, "--dest-$1");
-            throw new OperatorException(new Failure("destination: " + failure.what(), hint, failure.exitCode()), e);
+            throw e.describedAs(new Failure("destination: " + failure.what(), hint, failure.exitCode()));
         }
     }
 

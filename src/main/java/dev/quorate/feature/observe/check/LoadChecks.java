@@ -3,7 +3,7 @@ package dev.quorate.feature.observe.check;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.feature.observe.check.Latencies.Summary;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -83,7 +83,7 @@ final class LoadChecks {
         T result;
         try {
             result = check.run();
-        } catch (InterruptedException | OperatorException e) {
+        } catch (InterruptedException | FailureException e) {
             traces.remove();
             listener.note().accept("the check did not finish; its keys were removed");
             throw e;

@@ -4,7 +4,7 @@ import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.base.concurrent.BoundedCalls;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.job.ProgressMeter;
 import dev.quorate.base.time.Sleeper;
 import java.nio.ByteBuffer;
@@ -76,7 +76,7 @@ record Writers(Keys keys, Bytes prefix, Size size, int clients, IntConsumer prog
         try {
             keys.put(PutRequest.of(key(), Bytes.wrap(new byte[size.value()])));
             latencies.add(System.nanoTime() - start);
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             latencies.addError(e.failure().what());
         }
     }

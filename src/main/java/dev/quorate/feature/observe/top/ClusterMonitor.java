@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.session.health.ClusterProbe;
@@ -71,7 +72,7 @@ final class ClusterMonitor implements AutoCloseable {
                     follow(state);
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException | Interruption e) {
             Thread.currentThread().interrupt();
         }
     }

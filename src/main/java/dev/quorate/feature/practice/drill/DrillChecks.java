@@ -62,9 +62,6 @@ record DrillChecks(EtcdClientFactory clients, EtcdSettings settings, KnownCluste
                 }
             });
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             results.add(new DrillResult("requests", false, e.failure().what()));
         }
         return results;

@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.Node;
@@ -102,9 +103,9 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
     }
 
     @Override
-    public OperatorException explained(OperatorException failure) {
+    public FailureException explained(FailureException failure) {
         Failure found = failure.failure();
-        if (found.exitCode() == ExitCode.INTERRUPTED || found.exitCode() == ExitCode.INVALID_INPUT) {
+        if (failure.stoppedByOperator() || found.exitCode() == ExitCode.INVALID_INPUT) {
             return failure;
         }
         String first =

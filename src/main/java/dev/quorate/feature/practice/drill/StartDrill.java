@@ -1,6 +1,6 @@
 package dev.quorate.feature.practice.drill;
 
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
@@ -87,13 +87,11 @@ record StartDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) im
     }
 
     @Override
-    public OperatorException explained(OperatorException failure) {
+    public FailureException explained(FailureException failure) {
         return DrillRecord.find(cluster.home()).isEmpty()
                 ? failure
-                : new OperatorException(
-                        failure.failure()
-                                .withHint("undo what was done: drill end "
-                                        + cluster.spec().name()),
-                        failure);
+                : failure.describedAs(failure.failure()
+                        .withHint("undo what was done: drill end "
+                                + cluster.spec().name()));
     }
 }

@@ -23,13 +23,13 @@ record DisturbMember(Node node, Disturbance disturbance) implements Step {
 
     @Override
     public StepLabel label() {
- String title = switch (disturbance) {
+        String title = switch (disturbance) {
             case KILL -> "kill member";
             case PAUSE -> "pause member";
             case RESUME -> "resume member";
         };
- return new StepLabel(title, node.name());
- }
+        return new StepLabel(title, node.name());
+    }
 
     @Override
     public StepState inspect() throws InterruptedException {

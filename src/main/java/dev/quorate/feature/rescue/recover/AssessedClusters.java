@@ -119,7 +119,7 @@ final class AssessedClusters {
                     .orElseGet(shared.connections()::settings);
             client = shared.clients().connect(settings, new RecordedRetirements(shared.home()));
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED || e.failure().exitCode() == ExitCode.BAD_ARGUMENTS) {
+            if (e.failure().exitCode() == ExitCode.BAD_ARGUMENTS) {
                 throw e;
             }
             return work.on(new AssessedCluster(

@@ -73,9 +73,6 @@ record RestoreDrill(SnapshotRestorer restoring, EtcdClientFactory clients, Quora
             return client.listens(endpoint)
                     && client.maintenance().status(endpoint).leader() != 0;
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return false;
         }
     }

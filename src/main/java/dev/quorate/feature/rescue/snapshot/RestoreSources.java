@@ -1,7 +1,6 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.backup.BackupPlace;
 import dev.quorate.change.backup.ContinuousBackups;
@@ -52,11 +51,8 @@ record RestoreSources(ContinuousBackups backups) {
                 return new LastSnapshot(Path.of(place), span.to(), span.lastRevision(), Optional.of(words));
             });
         } catch (InterruptedException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return Stream.empty();
         }
     }

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.backup.SnapshotLocations;
 import dev.quorate.change.snapshot.KeptSnapshot;
@@ -74,9 +75,9 @@ record SnapshotCopier(QuorateHome home) {
             String digest = snapshot.checkedDigest();
             snapshot.inspect();
             return digest;
-        } catch (OperatorException e) {
+        } catch (FailureException e) {
             String what = e.failure().what().replace(file.toString(), location);
-            throw new OperatorException(new Failure(what, hint, e.failure().exitCode()), e);
+            throw e.describedAs(new Failure(what, hint, e.failure().exitCode()));
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.backup.BackupPlace;
 import dev.quorate.change.backup.ContinuousBackups;
@@ -41,9 +40,6 @@ record SnapshotListing(ContinuousBackups backups) {
         try (BackupPlace place = backups.open(known)) {
             return new SpansView(place.survey()).lines(known);
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return List.of("warning: cannot read the continuous backup in " + known + ": "
                     + e.failure().what());
         }

@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.snapshot;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.binary.EtcdBinaries;
 import dev.quorate.change.snapshot.RestoreRequest;
@@ -51,9 +52,8 @@ public final class SnapshotRestorer {
         try {
             restore.tool().restore(host, restore.request());
             done = true;
-        } catch (OperatorException e) {
-            throw new OperatorException(
-                    e.failure().withHint("nothing was restored, and incomplete files were removed"), e);
+        } catch (FailureException e) {
+            throw e.describedAs(e.failure().withHint("nothing was restored, and incomplete files were removed"));
         } finally {
             if (!done) {
                 restore.paths().clear();

@@ -7,7 +7,6 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.ResponseHeader;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
@@ -130,7 +129,6 @@ final class SnapshotSources {
         try {
             return Optional.of(client.membership().list(false));
         } catch (OperatorException e) {
-            requireNoInterruption(e);
             return Optional.empty();
         }
     }
@@ -142,14 +140,8 @@ final class SnapshotSources {
                 members.add(alarm.memberId());
             }
         } catch (OperatorException e) {
-            requireNoInterruption(e);
+            // The members are then tried without regard to their alarms.
         }
         return members;
-    }
-
-    private static void requireNoInterruption(OperatorException thrown) {
-        if (thrown.failure().exitCode() == ExitCode.INTERRUPTED) {
-            throw thrown;
-        }
     }
 }

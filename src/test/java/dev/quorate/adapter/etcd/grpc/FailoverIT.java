@@ -15,6 +15,7 @@ import dev.quorate.adapter.etcd.WatchRequest;
 import dev.quorate.adapter.etcd.WatchResponse;
 import dev.quorate.adapter.etcd.Watches;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.testing.TimeBounds;
@@ -220,7 +221,7 @@ final class FailoverIT {
             Thread thread = Thread.ofPlatform().start(() -> {
                 try {
                     read();
-                } catch (OperatorException e) {
+                } catch (Interruption e) {
                     thrown.set(e);
                 }
             });
@@ -230,7 +231,7 @@ final class FailoverIT {
             assertThat(thread.join(SOON)).isTrue();
             assertThat(thrown.get())
                     .isInstanceOfSatisfying(
-                            OperatorException.class,
+                            Interruption.class,
                             e -> assertThat(e.failure().exitCode()).isEqualTo(ExitCode.INTERRUPTED));
         } finally {
             etcd.servers().forEach(EtcdServer::thaw);

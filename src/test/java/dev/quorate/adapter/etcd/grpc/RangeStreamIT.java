@@ -17,6 +17,7 @@ import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.TxnRequest;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
@@ -146,7 +147,7 @@ final class RangeStreamIT {
 
             assertThatThrownBy(() -> names(keys))
                     .isInstanceOfSatisfying(
-                            OperatorException.class,
+                            Interruption.class,
                             thrown -> assertThat(thrown.failure().exitCode()).isEqualTo(ExitCode.INTERRUPTED));
         } finally {
             etcd.servers().forEach(EtcdServer::thaw);

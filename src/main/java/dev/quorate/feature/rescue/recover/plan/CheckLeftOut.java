@@ -1,7 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.RunningCluster;
@@ -41,9 +40,6 @@ record CheckLeftOut(RunningCluster others, Set<String> names, int quorum) implem
         try (EtcdClient client = others.connect()) {
             return judge(ClusterProbe.look(client, LIMIT), client);
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return unlessServing(List.of());
         }
     }

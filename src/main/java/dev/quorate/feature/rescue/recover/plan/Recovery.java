@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.AppliedFile;
 import dev.quorate.change.home.KnownCluster;
@@ -276,7 +277,7 @@ final class Recovery {
     }
 
     /** Adds what to do if a host does not come back. */
-    OperatorException explained(OperatorException failure) {
+    FailureException explained(FailureException failure) {
         Failure found = failure.failure();
         if (found.exitCode() != Obstacles.UNSEEN) {
             return failure;

@@ -1,6 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.ClusterOperation;
@@ -37,7 +37,7 @@ interface RecoveryOperation extends ClusterOperation {
     }
 
     @Override
-    default OperatorException explained(OperatorException failure) {
+    default FailureException explained(FailureException failure) {
         return recovery().explained(failure);
     }
 

@@ -1,7 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.format.datadir.DataDirectory;
@@ -28,7 +27,7 @@ final class StartableMembers {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         }
         return able.size() > voters / 2 ? able : List.of();
     }

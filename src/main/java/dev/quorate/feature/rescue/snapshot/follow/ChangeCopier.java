@@ -2,6 +2,8 @@ package dev.quorate.feature.rescue.snapshot.follow;
 
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.backup.FollowerPace;
 import dev.quorate.change.backup.Series;
@@ -29,8 +31,8 @@ record ChangeCopier(
             copyAll();
         } catch (InterruptedException _) {
             stop();
-        } catch (OperatorException e) {
-            if (!Thread.interrupted() && e.failure().exitCode() != ExitCode.INTERRUPTED) {
+        } catch (FailureException e) {
+            if (!Thread.interrupted() && !(e instanceof Interruption)) {
                 throw e;
             }
             stop();

@@ -8,7 +8,7 @@ import dev.quorate.adapter.etcd.WatchRequest;
 import dev.quorate.adapter.etcd.Watches;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.format.changes.BackupPosition;
@@ -88,9 +88,6 @@ final class ChangeFeed implements AutoCloseable {
             Access.AuthStatus status = client.access().status();
             return status.revision() * 2 + (status.enabled() ? 1 : 0);
         } catch (OperatorException e) {
-            if (e.failure().exitCode() == ExitCode.INTERRUPTED) {
-                throw e;
-            }
             return BackupPosition.UNKNOWN; // the changes of keys do not depend on it
         }
     }
@@ -107,7 +104,7 @@ final class ChangeFeed implements AutoCloseable {
                     task.run();
                 }
             } catch (InterruptedException e) {
-                received.fail(new OperatorException(Failure.INTERRUPTION, e));
+                received.fail(new Interruption(e));
             } catch (RuntimeException e) {
                 received.fail(e);
             }
@@ -125,7 +122,7 @@ final class ChangeFeed implements AutoCloseable {
 
     @Override
     public void close() {
-        received.fail(new OperatorException(Failure.INTERRUPTION));
+        received.fail(new Interruption());
         threads.forEach(Thread::interrupt);
         if (watch != null) {
             watch.close();

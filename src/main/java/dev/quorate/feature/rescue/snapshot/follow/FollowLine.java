@@ -2,7 +2,7 @@ package dev.quorate.feature.rescue.snapshot.follow;
 
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.change.backup.KnownPlaces;
@@ -100,7 +100,7 @@ record FollowLine(SharedServices shared, SnapshotSaving saving) {
         try {
             return shared.sessions().under(session, work);
         } catch (InterruptedException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {

@@ -1,7 +1,6 @@
 package dev.quorate.feature.rescue.snapshot.follow;
 
 import dev.quorate.adapter.etcd.RangeRequest;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.backup.BackupPlace;
@@ -55,7 +54,7 @@ final class Follower {
                 gap = Optional.of(e.reason());
                 tools.note().accept("warning: the backup has a gap: " + e.reason() + "; a new series begins");
             } catch (OperatorException e) {
-                if (!started || e.failure().exitCode() == ExitCode.INTERRUPTED) {
+                if (!started) {
                     throw e;
                 }
                 report(e.failure().what());

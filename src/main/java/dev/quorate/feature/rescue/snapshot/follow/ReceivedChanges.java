@@ -4,7 +4,7 @@ import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.adapter.etcd.WatchResponse;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.changes.BackupPosition;
 import dev.quorate.format.changes.ChangeBatch;
@@ -120,7 +120,7 @@ final class ReceivedChanges {
                 wait();
             }
         } catch (InterruptedException e) {
-            throw new OperatorException(Failure.INTERRUPTION, e);
+            throw new Interruption(e);
         }
         requireWorking();
     }

@@ -2,7 +2,7 @@ package dev.quorate.feature.rescue.snapshot.follow;
 
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.changes.BackupPosition;
 import java.time.Clock;
@@ -70,7 +70,7 @@ final class SnapshotTimer implements AutoCloseable {
                 snapshots.tools().note().accept("warning: " + e.failure().what() + "; changes are still saved");
             }
         } catch (InterruptedException e) {
-            feed.received().fail(new OperatorException(Failure.INTERRUPTION, e));
+            feed.received().fail(new Interruption(e));
         } catch (RuntimeException e) {
             feed.received().fail(e);
         }

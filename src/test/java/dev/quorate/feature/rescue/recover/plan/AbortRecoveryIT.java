@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.quorate.Program;
 import dev.quorate.adapter.remote.ServiceStatus;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
@@ -107,7 +107,7 @@ class AbortRecoveryIT {
             @Override
             public void stageFinished(Stage finished, List<StepOutcome> outcomes, Duration took) {
                 if (finished.title().equals(stage)) {
-                    throw new OperatorException(Failure.INTERRUPTION);
+                    throw new Interruption();
                 }
             }
         };
