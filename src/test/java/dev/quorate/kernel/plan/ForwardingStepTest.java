@@ -17,6 +17,8 @@ class ForwardingStepTest {
     private static final Map<Class<?>, Object> ANSWERS = Map.of(
             String.class,
             "text",
+            StepLabel.class,
+            new StepLabel("text", "text"),
             StepState.class,
             StepState.needed("why"),
             Optional.class,
@@ -51,7 +53,7 @@ class ForwardingStepTest {
             calls.clear();
 
             assertThat(method.invoke(wrapper)).isEqualTo(ANSWERS.get(method.getReturnType()));
-            if (method.getReturnType() != String.class) {
+            if (method.getReturnType() != String.class && method.getReturnType() != StepLabel.class) {
                 assertThat(calls).containsExactly(method.getName());
             }
         }
