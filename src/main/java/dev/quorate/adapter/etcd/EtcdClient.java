@@ -45,6 +45,15 @@ public interface EtcdClient extends AutoCloseable {
     String metrics(Endpoint endpoint);
 
     /**
+     * The HTTP page at {@code path} of {@code endpoint}; empty if the server has no such page.
+     *
+     * @throws dev.quorate.base.failure.OperatorException if the page cannot be read
+     */
+    default Optional<String> page(Endpoint endpoint, String path) {
+        return Optional.empty();
+    }
+
+    /**
      * Why the member at {@code endpoint} is not ready to serve clients, according to its own health checks; empty if it
      * is ready or has no such checks (before etcd 3.4.29 and 3.5.11).
      *

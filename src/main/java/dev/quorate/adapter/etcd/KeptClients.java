@@ -108,6 +108,11 @@ public final class KeptClients implements EtcdClientFactory, AutoCloseable {
         }
 
         @Override
+        public Optional<String> page(Endpoint endpoint, String path) {
+            return client.page(endpoint, path);
+        }
+
+        @Override
         public Optional<String> unready(Endpoint endpoint, Duration patience) {
             return client.unready(endpoint, patience);
         }

@@ -25,7 +25,7 @@ final class Channels implements AutoCloseable {
     private final EtcdSettings settings;
     private final TransportSecurity security;
     private final ChannelMaker maker;
-    private final MetricsPage metrics;
+    private final PageReader pages;
     private final Map<Endpoint, EndpointChannel> channels = new LinkedHashMap<>();
     private final Set<Endpoint> withoutStreams = ConcurrentHashMap.newKeySet();
     private final Set<Endpoint> suspects = ConcurrentHashMap.newKeySet();
@@ -40,8 +40,7 @@ final class Channels implements AutoCloseable {
         this.settings = settings;
         this.security = new TransportSecurity(settings.tls());
         this.maker = new ChannelMaker(settings, security);
-        this.metrics =
-                new MetricsPage(new HttpPages(security), settings.timeouts().command());
+        this.pages = new PageReader(new HttpPages(security), settings.timeouts().command());
     }
 
     /**
@@ -160,8 +159,8 @@ final class Channels implements AutoCloseable {
         return maker.gathering();
     }
 
-    MetricsPage metrics() {
-        return metrics;
+    PageReader pages() {
+        return pages;
     }
 
     /**
@@ -186,7 +185,7 @@ final class Channels implements AutoCloseable {
             open = List.copyOf(channels.values());
         }
         open.forEach(EndpointChannel::close);
-        metrics.close();
+        pages.close();
         maker.close();
     }
 

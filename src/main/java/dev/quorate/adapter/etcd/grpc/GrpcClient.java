@@ -105,7 +105,12 @@ final class GrpcClient implements EtcdClient {
 
     @Override
     public String metrics(Endpoint endpoint) {
-        return channels.metrics().of(endpoint);
+        return channels.pages().metrics(endpoint);
+    }
+
+    @Override
+    public Optional<String> page(Endpoint endpoint, String path) {
+        return channels.pages().read(endpoint, path);
     }
 
     @Override

@@ -17,17 +17,20 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a member's Prometheus metrics, at {@code /metrics} of its client URL. Connections stay open until this is closed,
+ * Reads the HTTP pages of members, such as their Prometheus metrics. Connections stay open until this is closed,
  * because some commands read the metrics every second.
  */
-final class MetricsPage implements AutoCloseable {
+final class PageReader implements AutoCloseable {
 
     /** In bytes; far more than etcd sends. */
     private static final int LONGEST_PAGE = 1 << 26;
+
+    private static final int NOT_FOUND = 404;
 
     private final HttpPages pages;
     private final Duration timeout;
@@ -35,13 +38,19 @@ final class MetricsPage implements AutoCloseable {
     /** One client for endpoints with TLS, and one for those without. */
     private final Map<Boolean, HttpClient> clients = new HashMap<>();
 
-    MetricsPage(HttpPages pages, Duration timeout) {
+    PageReader(HttpPages pages, Duration timeout) {
         this.pages = pages;
         this.timeout = timeout;
     }
 
-    String of(Endpoint endpoint) {
-        URI page = pages.address(endpoint, "/metrics");
+    String metrics(Endpoint endpoint) {
+        return read(endpoint, "/metrics")
+                .orElseThrow(() -> failed(pages.address(endpoint, "/metrics"), "status " + NOT_FOUND, null));
+    }
+
+    /** Returns the page, or nothing if the server has no such page. */
+    Optional<String> read(Endpoint endpoint, String path) {
+        URI page = pages.address(endpoint, path);
         try {
             HttpRequest request = HttpRequest.newBuilder(page)
                     .timeout(timeout)
@@ -49,10 +58,13 @@ final class MetricsPage implements AutoCloseable {
                     .build();
             HttpResponse<byte[]> answer =
                     client(endpoint).send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), LONGEST_PAGE));
+            if (answer.statusCode() == NOT_FOUND) {
+                return Optional.empty();
+            }
             if (answer.statusCode() != 200) {
                 throw failed(page, "status " + answer.statusCode(), null);
             }
-            return text(answer);
+            return Optional.of(text(answer));
         } catch (IOException e) {
             throw failed(page, String.valueOf(e.getMessage()), e);
         } catch (InterruptedException e) {
