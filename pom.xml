@@ -42,9 +42,8 @@
     <excludedGroups>hosts,long</excludedGroups>
     <!-- Processes that run *IT and *E2E classes side by side. These tests wait more than they compute. -->
     <forks>4</forks>
+    <!-- The compiler runs most of its code only a few times. On two cores, optimising it costs more than it saves. -->
     <compiler.tier>1</compiler.tier>
-    <!-- Tests and the compiler run most code only a few times. On two cores the optimising compiler costs more than it saves. -->
-    <jvm.arguments>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.arguments>
   </properties>
 
   <dependencyManagement>
@@ -422,8 +421,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <!-- These tests create RSA keys, which is slow without the optimising compiler. -->
-          <argLine>${jvm.arguments} -XX:TieredStopAtLevel=4</argLine>
+          <argLine>@src/test/jvm.options</argLine>
           <forkCount>2</forkCount>
           <includes>
             <include>**/*Test.java</include>
@@ -440,7 +438,7 @@
           <forkCount>${forks}</forkCount>
           <!-- The long classes are in the features, and the short ones of the adapters fill the end. -->
           <runOrder>reversealphabetical</runOrder>
-          <argLine>${jvm.arguments} -Dquorate.fork=${surefire.forkNumber}</argLine>
+          <argLine>@src/test/jvm.options -Dquorate.fork=${surefire.forkNumber}</argLine>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>true</trimStackTrace>
           <includes>
