@@ -206,7 +206,7 @@ final class FailoverIT {
 
             Throwable end = catchThrowable(watch::await);
             Sleeper.real().sleep(Duration.ofMillis(50));
-            assertThat(end).isInstanceOf(OperatorException.class);
+            assertThat(end).isInstanceOf(Interruption.class);
             assertThat(thrown).isEmpty();
         } finally {
             Thread.setDefaultUncaughtExceptionHandler(before);
