@@ -1,8 +1,11 @@
 package dev.quorate;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.console.run.StreamQuestions;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.output.Surface;
+import dev.quorate.testing.Waits;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,15 +16,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.awaitility.core.ConditionFactory;
 
 /** The program as a process starts it, within this one, with a home and an environment of its own. */
 public final class Program {
 
     private final Map<String, String> environment = new HashMap<>();
+    private final List<String> leadingOptions = new ArrayList<>();
+    private final List<String> trailingOptions = new ArrayList<>();
     private Surface surface = Surface.PIPE;
     private Consumer<String> listener = note -> {};
     private Supplier<ByteArrayOutputStream> outputs = ByteArrayOutputStream::new;
@@ -48,7 +55,17 @@ public final class Program {
     }
 
     /** What a run came to. */
-    public record Result(int status, String output, List<String> error) {}
+    public record Result(int status, String output, List<String> error) {
+
+        public String errorText() {
+            return String.join("\n", error);
+        }
+
+        /** Standard output, followed by standard error. */
+        public String text() {
+            return output + errorText();
+        }
+    }
 
     /** Writes results as for a terminal of 80 columns. */
     public Program atTerminal() {
@@ -61,6 +78,27 @@ public final class Program {
         return this;
     }
 
+    /** Puts {@code options} before the arguments of every run. */
+    public Program withLeadingOptions(List<String> options) {
+        leadingOptions.addAll(options);
+        return this;
+    }
+
+    /** Puts {@code options} after the arguments of every run. */
+    public Program withTrailingOptions(List<String> options) {
+        trailingOptions.addAll(options);
+        return this;
+    }
+
+    public Program withEndpoints(String endpoints) {
+        return with("ETCDCTL_ENDPOINTS", endpoints);
+    }
+
+    /** Both timeouts have a unit, as in {@code 20s}. */
+    public Program withTimeouts(String dial, String command) {
+        return with("ETCDCTL_DIAL_TIMEOUT", dial).with("ETCDCTL_COMMAND_TIMEOUT", command);
+    }
+
     /** With the variables by which it finds etcd. */
     public Program findingEtcd() {
         for (String variable : List.of("HOME", "PATH", "QUORATE_CACHE")) {
@@ -71,6 +109,54 @@ public final class Program {
 
     public Result run(String... words) {
         return runWith("", words);
+    }
+
+    /** Runs one command whose arguments are separated by spaces. Quotes have no meaning. */
+    public Result runCommand(String command) {
+        return run(words(command));
+    }
+
+    /** Runs commands of the console's language, as {@code -c} does. */
+    public Result runScript(String script) {
+        return run("-c", script);
+    }
+
+    /** Runs the program and asserts that its exit status is 0. */
+    public Result succeeds(String... words) {
+        Result result = run(words);
+        assertThat(result.status())
+                .as("%s%n%s", String.join(" ", words), result.text())
+                .isZero();
+        return result;
+    }
+
+    /** Runs the program and asserts that its exit status is not 0. */
+    public Result fails(String... words) {
+        Result result = run(words);
+        assertThat(result.status())
+                .as("%s%n%s", String.join(" ", words), result.text())
+                .isNotZero();
+        return result;
+    }
+
+    public Result commandSucceeds(String command) {
+        return succeeds(words(command));
+    }
+
+    public Result commandFails(String command) {
+        return fails(words(command));
+    }
+
+    public Result scriptSucceeds(String script) {
+        return succeeds("-c", script);
+    }
+
+    public Result scriptFails(String script) {
+        return fails("-c", script);
+    }
+
+    private static String[] words(String command) {
+        return command.strip().split(" +");
     }
 
     /** Runs in the background, until it ends or is interrupted. */
@@ -90,6 +176,19 @@ public final class Program {
 
         public boolean done() {
             return task.isDone();
+        }
+
+        /** A wait that fails at once, with the exit status and the output, if the program has exited. */
+        public ConditionFactory await(String what) {
+            return Waits.await(what, () -> done() ? Optional.of(describeExit()) : Optional.empty());
+        }
+
+        private String describeExit() {
+            if (task.state() == Future.State.FAILED) {
+                return "threw " + task.exceptionNow();
+            }
+            Result result = task.resultNow();
+            return "exited with status %d:%n%s".formatted(result.status(), result.text());
         }
 
         public void interrupt() {
@@ -115,7 +214,10 @@ public final class Program {
                 },
                 surface,
                 new StreamQuestions(in, false));
-        int status = QuorateApplication.run(new ProgramStart(List.of(words), environment, streams, false));
+        List<String> arguments = new ArrayList<>(leadingOptions);
+        arguments.addAll(List.of(words));
+        arguments.addAll(trailingOptions);
+        int status = QuorateApplication.run(new ProgramStart(List.copyOf(arguments), environment, streams, false));
         return new Result(status, out.toString(StandardCharsets.UTF_8), error);
     }
 }

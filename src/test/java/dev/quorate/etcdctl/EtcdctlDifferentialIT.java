@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicContainer;
+import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
@@ -41,9 +43,7 @@ class EtcdctlDifferentialIT {
     @Tag("long")
     @DisabledIfSystemProperty(named = "differential.version", matches = ".+")
     List<DynamicContainer> answersAsLaterReleasesOfEtcdctlDo() throws Exception {
-        return releases(Stream.of(EtcdBinaries.V3_6, EtcdBinaries.V3_7)
-                .filter(EtcdBinaries::has)
-                .toList());
+        return releases(List.of(EtcdBinaries.V3_6, EtcdBinaries.V3_7));
     }
 
     private List<DynamicContainer> releases(List<String> versions) throws Exception {
@@ -63,7 +63,11 @@ class EtcdctlDifferentialIT {
         }
     }
 
-    private List<DynamicContainer> sections(String version) throws IOException {
+    private List<? extends DynamicNode> sections(String version) throws IOException {
+        if (!EtcdBinaries.has(version)) {
+            return List.of(DynamicTest.dynamicTest(
+                    "all sections", () -> Assumptions.abort("etcd " + version + " is not installed")));
+        }
         var differential = new Differential(version, cluster -> new QuorateSide(version, cluster, home));
         differentials.put(version, differential);
         String only = System.getProperty("differential.section");

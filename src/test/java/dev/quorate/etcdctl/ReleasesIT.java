@@ -13,7 +13,6 @@ import dev.quorate.testing.etcd.EtcdServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -53,40 +52,42 @@ class ReleasesIT {
 
     @Test
     void showsTheStateOfTheCluster() {
-        Result status = run("status");
+        Result status = program().run("status");
 
         assertThat(status.output())
                 .contains("quorum: 3 of 3 voting members healthy", "database 0 % full (", " of 2.1 GB at etcd")
                 .containsOnlyOnce("leader, " + version);
-        assertThat(run("endpoint", "health").output()).contains("is healthy").hasLineCount(3);
-        assertThat(run("endpoint", "hashkv", "--cluster").output()).hasLineCount(3);
+        assertThat(program().run("endpoint", "health").output())
+                .contains("is healthy")
+                .hasLineCount(3);
+        assertThat(program().run("endpoint", "hashkv", "--cluster").output()).hasLineCount(3);
     }
 
     @Test
     void transactsAndKeepsKeysAsLongAsTheirLease() {
-        String granted = run("lease", "grant", "100").output();
+        String granted = program().run("lease", "grant", "100").output();
         String lease = granted.split(" ")[1];
 
-        Result done = new Program(home)
+        Result done = program()
                 .runWith(
                         "version(\"txn/a\") = \"0\"\n\nput txn/a 1 --lease=" + lease + "\nput txn/b 2\n\nget txn/b\n\n",
-                        words("txn"));
+                        "txn");
 
         assertThat(done.output()).isEqualTo("SUCCESS\n\nOK\n\nOK\n");
-        assertThat(run("get", "txn/", "--prefix").output()).isEqualTo("txn/a\n1\ntxn/b\n2\n");
-        assertThat(run("lease", "timetolive", lease, "--keys").output()).contains("granted with TTL(100s)", "txn/a");
-        run("lease", "revoke", lease);
-        assertThat(run("get", "txn/", "--prefix").output()).isEqualTo("txn/b\n2\n");
+        assertThat(program().run("get", "txn/", "--prefix").output()).isEqualTo("txn/a\n1\ntxn/b\n2\n");
+        assertThat(program().run("lease", "timetolive", lease, "--keys").output())
+                .contains("granted with TTL(100s)", "txn/a");
+        program().run("lease", "revoke", lease);
+        assertThat(program().run("get", "txn/", "--prefix").output()).isEqualTo("txn/b\n2\n");
     }
 
     @Test
     void watches() throws Exception {
-        Running watch = start("watch", "watched/", "--prefix");
-        assertThat(PATIENCE.until(() -> {
-                    run("put", "watched/a", "1");
-                    return watch.written().startsWith("PUT\nwatched/a\n1\n");
-                }))
-                .isTrue();
+        Running watch = program().start("watch", "watched/", "--prefix");
+        watch.await("the event").until(() -> {
+            program().run("put", "watched/a", "1");
+            return watch.written().startsWith("PUT\nwatched/a\n1\n");
+        });
 
         watch.interrupt();
 
@@ -95,10 +96,10 @@ class ReleasesIT {
 
     @Test
     void locksAndElects() throws Exception {
-        Running first = start("lock", "held");
+        Running first = program().start("lock", "held");
         await(first, "held/");
-        Running second = start("lock", "held", "echo", "mine");
-        Running leader = start("elect", "chair", "one");
+        Running second = program().start("lock", "held", "echo", "mine");
+        Running leader = program().start("elect", "chair", "one");
         await(leader, "chair/");
 
         boolean early = second.done();
@@ -112,74 +113,70 @@ class ReleasesIT {
 
     @Test
     void compactsAndDefragments() {
-        run("put", "compacted", "1");
-        run("put", "compacted", "2");
-        String newest =
-                run("get", "compacted", "-w", "json").output().replaceFirst("(?s).*\"revision\":(\\d+).*", "$1");
+        program().run("put", "compacted", "1");
+        program().run("put", "compacted", "2");
+        String newest = program()
+                .run("get", "compacted", "-w", "json")
+                .output()
+                .replaceFirst("(?s).*\"revision\":(\\d+).*", "$1");
 
-        Result compacted = run("compaction", newest, "--physical");
-        Result defragmented = run("defrag", "--cluster");
+        Result compacted = program().run("compaction", newest, "--physical");
+        Result defragmented = program().run("defrag", "--cluster");
 
         assertThat(compacted.output()).isEqualTo("compacted revision " + newest + "\n");
         assertThat(defragmented.output()).hasLineCount(3).contains("Finished defragmenting etcd member[");
-        assertThat(run("get", "compacted", "--rev=1").error().getFirst())
+        assertThat(program().run("get", "compacted", "--rev=1").error().getFirst())
                 .contains("required revision has been compacted (compacted up to " + newest + ")");
-        assertThat(run("get", "compacted").output()).isEqualTo("compacted\n2\n");
+        assertThat(program().run("get", "compacted").output()).isEqualTo("compacted\n2\n");
     }
 
     @Test
     void addsPromotesAndRemovesAMember() throws Exception {
         EtcdServer fourth = etcd.joining("etcd4");
 
-        Result added = run("member", "add", "etcd4", "--learner", "--peer-urls=" + fourth.peerUrl());
+        Result added = program().run("member", "add", "etcd4", "--learner", "--peer-urls=" + fourth.peerUrl());
         fourth.start();
 
         assertThat(added.output()).startsWith("Member ");
+        assertThat(PATIENCE.until(() ->
+                        program().run("member", "promote", "etcd4").output().contains(" promoted in cluster ")))
+                .isTrue();
         assertThat(PATIENCE.until(
-                        () -> run("member", "promote", "etcd4").output().contains(" promoted in cluster ")))
+                        () -> program().run("status").output().contains("quorum: 4 of 4 voting members healthy")))
                 .isTrue();
-        assertThat(PATIENCE.until(() -> run("status").output().contains("quorum: 4 of 4 voting members healthy")))
-                .isTrue();
-        assertThat(run("member", "remove", "etcd4", "--yes").output()).contains(" removed from cluster ");
-        assertThat(run("member", "list").output()).hasLineCount(3);
+        assertThat(program().run("member", "remove", "etcd4", "--yes").output()).contains(" removed from cluster ");
+        assertThat(program().run("member", "list").output()).hasLineCount(3);
     }
 
     @Test
     void mirrors() throws Exception {
-        run("put", "mirrored/a", "1");
+        program().run("put", "mirrored/a", "1");
         try (EtcdCluster copy = EtcdCluster.of(version).start()) {
             Program there = new Program(home)
                     .with("ETCDCTL_ENDPOINTS", copy.endpoints().getFirst().text());
-            Running mirror = start(
-                    "make-mirror", copy.server(0).authority(), "--prefix", "mirrored/", "--dest-insecure-transport");
+            Running mirror = program()
+                    .start(
+                            "make-mirror",
+                            copy.server(0).authority(),
+                            "--prefix",
+                            "mirrored/",
+                            "--dest-insecure-transport");
 
-            assertThat(PATIENCE.until(
-                            () -> there.run("get", "mirrored/a").output().equals("mirrored/a\n1\n")))
-                    .isTrue();
-            run("put", "mirrored/a", "2");
-            assertThat(PATIENCE.until(
-                            () -> there.run("get", "mirrored/a").output().equals("mirrored/a\n2\n")))
-                    .isTrue();
+            mirror.await("the copy")
+                    .until(() -> there.run("get", "mirrored/a").output().equals("mirrored/a\n1\n"));
+            program().run("put", "mirrored/a", "2");
+            mirror.await("the copy")
+                    .until(() -> there.run("get", "mirrored/a").output().equals("mirrored/a\n2\n"));
             mirror.interrupt();
             assertThat(mirror.result().status()).isEqualTo(5);
         }
     }
 
-    private static void await(Running run, String output) throws InterruptedException {
-        assertThat(PATIENCE.until(() -> run.written().contains(output)))
-                .as(run.written())
-                .isTrue();
+    private static void await(Running run, String output) {
+        run.await(output).untilAsserted(() -> assertThat(run.written()).contains(output));
     }
 
-    private Result run(String... words) {
-        return new Program(home).run(words(words));
-    }
-
-    private Running start(String... words) {
-        return new Program(home).start(words(words));
-    }
-
-    private static String[] words(String... words) {
-        return Stream.concat(etcd.etcdctlFlags().stream(), Stream.of(words)).toArray(String[]::new);
+    private Program program() {
+        return new Program(home).withLeadingOptions(etcd.etcdctlFlags());
     }
 }

@@ -21,8 +21,9 @@ final class KeptScripts implements AutoCloseable {
         q() { $WITH_SHELL "$QUORATE" "$@"; }
         e() { "$REAL" "$@"; }
         kept() { tail -qn1 "$XDG_RUNTIME_DIR"/quorate-kept-*/1 | cut -d' ' -f1; }
-        until_true() { for _ in $(seq 600); do if eval "$1"; then return; fi; sleep 0.1; done; echo "never: $1"; }
-        reading() { until_true "grep -qsx cat /proc/\\$(tr -d ' ' </proc/$1/task/$1/children)/comm"; }
+        until_true() { for _ in $(seq 600); do if eval "$1"; then return; fi; sleep 0.1; done; echo "never: $1"; exit 1; }
+        running() { kill -0 $1 2>/dev/null || { wait $1; echo "process $1 exited with status $?"; exit 1; }; }
+        reading() { until_true "running $1; grep -qsx cat /proc/\\$(tr -d ' ' </proc/$1/task/$1/children)/comm"; }
         """;
 
     final KeptProcesses kept;

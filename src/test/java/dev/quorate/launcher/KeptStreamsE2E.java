@@ -2,6 +2,7 @@ package dev.quorate.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.terminal.Key;
@@ -68,6 +69,9 @@ class KeptStreamsE2E {
     }
 
     private String handedOver(String shell, String script) throws Exception {
+        if (!shell.isEmpty()) {
+            Tools.require(shell.split(" ")[0]);
+        }
         String output = scripts.run("WITH_SHELL='" + shell + "'\n" + script);
         assertThat(scripts.kept.starts()).as("JVMs, after:%n%s", output).isEqualTo(starts);
         return output;
@@ -104,12 +108,12 @@ class KeptStreamsE2E {
     @ValueSource(strings = {"dash", "bash", "bash --posix", "busybox sh"})
     void aSignalEndsALineAndStoresNoHalfValue(String shell) throws Exception {
         assertThat(handedOver(shell, """
-            rm -f open; mkfifo open; exec 5<>open
+            rm -f open; mkfifo open; exec 5<>open; server=$(kept)
             for signal in INT TERM HUP KILL; do
                 echo half >&5
                 env --default-signal $WITH_SHELL "$QUORATE" put half-$signal <open & launcher=$!
                 reading $launcher; { kill -$signal $launcher; wait $launcher; } 2>/dev/null; echo $?
-                until_true "tail -n1 quorate/audit.jsonl | grep half-$signal | grep -q ':5,'"
+                until_true "running $server; tail -n1 quorate/audit.jsonl | grep half-$signal | grep -q ':5,'"
             done
             e get half --prefix
             """)).isEqualTo("130\n143\n129\n137\n");

@@ -2,6 +2,7 @@ package dev.quorate.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.TestHosts;
@@ -78,7 +79,12 @@ final class OperatorHost {
 
     private List<String> ssh(String script) {
         return List.of(
-                "ssh", "-t", "-F", hosts.sshConfig().toString(), USER + "@" + HOST, "export LANG=C.UTF-8; " + script);
+                Tools.require("ssh").toString(),
+                "-t",
+                "-F",
+                hosts.sshConfig().toString(),
+                USER + "@" + HOST,
+                "export LANG=C.UTF-8; " + script);
     }
 
     /** The editor turns bracketed paste on whenever it begins to read a line. */

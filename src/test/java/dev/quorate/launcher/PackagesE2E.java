@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
@@ -82,6 +83,7 @@ class PackagesE2E {
     @Test
     @Tag("long")
     void anInstallationOutlivesItsClone() throws Exception {
+        Tools.require("git");
         assumeTrue(Files.exists(CHECKOUT.resolve(".git")), "this is not a clone");
         OperatorHost host = new OperatorHost(TestHosts.fresh(1));
         run("git", "clone", "-q", "file://" + CHECKOUT, "a clone");

@@ -32,54 +32,58 @@ class StoredHomesTest {
 
     @Test
     void contexts() {
-        assertThat(run("context current")).contains("sandbox");
-        assertThat(run("context show sandbox"))
+        assertThat(program().commandSucceeds("context current").output()).contains("sandbox");
+        assertThat(program().commandSucceeds("context show sandbox").output())
                 .contains("https://127.0.0.3:2379", home + "/clusters/sandbox/pki/client.key");
-        assertThat(run("context list -w json"))
+        assertThat(program().commandSucceeds("context list -w json").output())
                 .containsPattern("\"name\":\"staging\"[^}]*192.0.2.1:2379[^}]*\"protected\":true");
     }
 
     @Test
     void clusterFile() {
-        assertThat(run("cluster show prod")).contains("etcd1", "https://192.0.2.1:2380");
+        assertThat(program().commandSucceeds("cluster show prod").output()).contains("etcd1", "https://192.0.2.1:2380");
     }
 
     @Test
     void certificates() {
         Path pki = home.resolve("clusters/prod/pki");
 
-        assertThat(run("pki list -w json --directory " + pki))
+        assertThat(program()
+                        .commandSucceeds("pki list -w json --directory " + pki)
+                        .output())
                 .contains("\"ca\"", "\"client\"", "\"etcd1-peer\"", "\"etcd1-server\"", "192.0.2.1");
     }
 
     @Test
     void history() {
-        assertThat(run("history")).contains("get greeting");
+        assertThat(program().commandSucceeds("history").output()).contains("get greeting");
     }
 
     @Test
     void auditLogIsContinued() throws IOException {
         String stored = Files.readString(home.resolve("audit.jsonl"));
 
-        run("protect sandbox");
+        program().commandSucceeds("protect sandbox");
 
-        assertThat(run("audit show -w json")).contains("put greeting (5 bytes)", "protect staging", "protect sandbox");
+        assertThat(program().commandSucceeds("audit show -w json").output())
+                .contains("put greeting (5 bytes)", "protect staging", "protect sandbox");
         assertThat(home.resolve("audit.jsonl")).content().startsWith(stored);
-        run("audit verify");
+        program().commandSucceeds("audit verify");
     }
 
     @Test
     void snapshots() {
-        assertThat(run("snapshot get %s greeting".formatted(home.resolve("kept.db"))))
+        assertThat(program()
+                        .commandSucceeds("snapshot get %s greeting".formatted(home.resolve("kept.db")))
+                        .output())
                 .isEqualTo("greeting\nhello\n");
         if (release != Release.FIRST) {
-            assertThat(run("snapshot list -w json")).contains("\"cluster\":\"sandbox\"", "\"etcdVersion\":\"3.5.30\"");
+            assertThat(program().commandSucceeds("snapshot list -w json").output())
+                    .contains("\"cluster\":\"sandbox\"", "\"etcdVersion\":\"3.5.30\"");
         }
     }
 
-    private String run(String line) {
-        Program.Result result = new Program(home).run(line.split(" "));
-        assertThat(result.status()).as("%s: %s", line, result).isZero();
-        return result.output();
+    private Program program() {
+        return new Program(home);
     }
 }

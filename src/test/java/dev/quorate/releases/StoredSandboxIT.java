@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.Program;
 import dev.quorate.feature.practice.sandbox.SandboxProcesses;
+import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,15 +46,15 @@ class StoredSandboxIT {
         restore(release);
 
         for (String member : List.of("etcd2", "etcd1", "etcd3")) {
-            run("sandbox start " + member);
+            program().commandSucceeds("sandbox start " + member);
         }
-        awaitHealthy();
+        awaitHealthy(await("three healthy members"));
 
-        assertThat(run("get greeting")).isEqualTo("greeting\nhello\n");
+        assertThat(program().commandSucceeds("get greeting").output()).isEqualTo("greeting\nhello\n");
         assertThat(missingFields(release)).isEmpty();
-        run("sandbox kill etcd2");
-        run("sandbox up");
-        assertThat(run("get greeting")).isEqualTo("greeting\nhello\n");
+        program().commandSucceeds("sandbox kill etcd2");
+        program().commandSucceeds("sandbox up");
+        assertThat(program().commandSucceeds("get greeting").output()).isEqualTo("greeting\nhello\n");
     }
 
     /** Adds what cannot be stored: free ports, certificates, programs, and the data that etcd writes with the stored configuration. */
@@ -65,19 +67,21 @@ class StoredSandboxIT {
                         .replaceAll("\\b2379\\b", client)
                         .replaceAll("\\b2380\\b", peer)
                         .replace("/srv/cache/etcd/3.5.30/etcd", ETCD.toString()));
-        run("pki init --directory " + sandbox().resolve("pki"));
-        run("pki issue --directory %s --mode per-member --client client"
-                        .formatted(sandbox().resolve("pki"))
-                + " --member etcd1=127.0.0.1 --member etcd2=127.0.0.2 --member etcd3=127.0.0.3");
+        program().commandSucceeds("pki init --directory " + sandbox().resolve("pki"));
+        program()
+                .commandSucceeds("pki issue --directory %s --mode per-member --client client"
+                                .formatted(sandbox().resolve("pki"))
+                        + " --member etcd1=127.0.0.1 --member etcd2=127.0.0.2 --member etcd3=127.0.0.3");
+        List<LoggedProcess> members = new ArrayList<>();
         for (String member : MEMBERS) {
-            start(release, member);
+            members.add(start(release, member));
         }
-        awaitHealthy();
-        run("put greeting hello");
+        awaitHealthy(LoggedProcess.await("three healthy members", members));
+        program().commandSucceeds("put greeting hello");
         stop();
     }
 
-    private void start(Release release, String member) throws IOException {
+    private LoggedProcess start(Release release, String member) throws IOException {
         Path root = sandbox().resolve("members").resolve(member);
         Path configuration = root.resolve(release == Release.FIRST ? "etcd.yaml" : "etc/etcd/etcd.conf.yml");
         Path pki = Files.createDirectory(configuration.resolveSibling("pki"));
@@ -91,10 +95,8 @@ class StoredSandboxIT {
                 Files.copy(ETCD.resolveSibling(program), programs.resolve(program));
             }
         }
-        new ProcessBuilder(ETCD.toString(), "--config-file", configuration.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(root.resolve("log").toFile())
-                .start();
+        return LoggedProcess.start(
+                new ProcessBuilder(ETCD.toString(), "--config-file", configuration.toString()), root.resolve("log"));
     }
 
     private List<String> missingFields(Release release) throws IOException {
@@ -102,7 +104,9 @@ class StoredSandboxIT {
         for (String entry : release.lines("fields.txt")) {
             String[] parts = entry.split(" => ");
             Set<String> printed = new HashSet<>();
-            String output = run(parts[0].replace(Release.HOME, home.toString()) + " -w json");
+            String output = program()
+                    .commandSucceeds(parts[0].replace(Release.HOME, home.toString()) + " -w json")
+                    .output();
             new ObjectMapper()
                     .readerFor(JsonNode.class)
                     .<JsonNode>readValues(new ObjectMapper().createParser(output))
@@ -126,9 +130,8 @@ class StoredSandboxIT {
         }
     }
 
-    private void awaitHealthy() {
-        await("three healthy members")
-                .until(() -> program().run("endpoint", "health").status() == 0);
+    private void awaitHealthy(ConditionFactory wait) {
+        wait.until(() -> program().run("endpoint", "health").status() == 0);
     }
 
     private Path sandbox() {
@@ -137,11 +140,5 @@ class StoredSandboxIT {
 
     private Program program() {
         return new Program(home).findingEtcd();
-    }
-
-    private String run(String line) {
-        Program.Result result = program().run(line.split(" "));
-        assertThat(result.status()).as("%s: %s", line, result).isZero();
-        return result.output();
     }
 }

@@ -44,17 +44,17 @@ class EndpointsIT {
     @ParameterizedTest
     @ValueSource(strings = {"unix://", "unix:"})
     void speaksThroughASocket(String scheme) {
-        assertThat(at(scheme + SOCKET, "put", "k", "v").output()).isEqualTo("OK\n");
-        assertThat(at(scheme + SOCKET, "get", "k").output()).isEqualTo("k\nv\n");
-        assertThat(at(scheme + SOCKET, "status").output()).contains("quorum: 1 of 1 voting member healthy");
+        assertThat(at(scheme + SOCKET).run("put", "k", "v").output()).isEqualTo("OK\n");
+        assertThat(at(scheme + SOCKET).run("get", "k").output()).isEqualTo("k\nv\n");
+        assertThat(at(scheme + SOCKET).run("status").output()).contains("quorum: 1 of 1 voting member healthy");
     }
 
     @Test
     void speaksThroughASocketOfThisDirectoryAndThoseOfTheMemberList() {
-        Result all = at("unix://localhost:12379", "endpoint", "health", "--cluster");
+        Result all = at("unix://localhost:12379").run("endpoint", "health", "--cluster");
 
         assertThat(all.output()).contains("unix://localhost:12379 is healthy");
-        assertThat(at("unix://localhost:12379", "@etcd1", "get", "none").status())
+        assertThat(at("unix://localhost:12379").run("@etcd1", "get", "none").status())
                 .isZero();
     }
 
@@ -62,9 +62,9 @@ class EndpointsIT {
     void saysWhatAPathIsThatNobodyListensAt(@TempDir Path other) throws IOException {
         Path file = Files.createFile(other.resolve("file"));
 
-        assertThat(at("unix://" + other.resolve("none"), "get", "k").error().getFirst())
+        assertThat(at("unix://" + other.resolve("none")).run("get", "k").error().getFirst())
                 .endsWith("none: there is no such file");
-        assertThat(at("unix://" + file, "get", "k").error().getFirst()).endsWith("file: it is not a socket");
+        assertThat(at("unix://" + file).run("get", "k").error().getFirst()).endsWith("file: it is not a socket");
     }
 
     /** Each ended in an internal error, or as a name that does not resolve. */
@@ -90,7 +90,7 @@ class EndpointsIT {
                 "2379"
             })
     void namesWhatIsNoEndpointWhereverItIsGiven(String text) {
-        Result flag = at(text, "get", "k");
+        Result flag = at(text).run("get", "k");
         Result variable = new Program(home).with("ETCDCTL_ENDPOINTS", text).run("get", "k", "--dial-timeout=300ms");
         Result connect = new Program(home).run("connect", text, "--save", "kept");
         Result set = new Program(home).runWith("", "-c", "set endpoints '" + text + "'");
@@ -111,8 +111,8 @@ class EndpointsIT {
 
         Result saved = new Program(home).run("connect", endpoint, "--save", "kept");
         Result shown = new Program(home).run("context", "show", "kept");
-        Result explained = at(endpoint, "context", "explain");
-        Result debugged = at("http://user:hunter2x@127.0.0.1:1", "get", "k", "--debug");
+        Result explained = at(endpoint).run("context", "explain");
+        Result debugged = at("http://user:hunter2x@127.0.0.1:1").run("get", "k", "--debug");
 
         assertThat(saved.status()).isZero();
         for (Result result : List.of(saved, shown, explained, debugged)) {
@@ -144,10 +144,7 @@ class EndpointsIT {
         assertThat(context).doesNotExist();
     }
 
-    private Result at(String endpoints, String... words) {
-        String[] all = new String[words.length + 1];
-        all[0] = "--endpoints=" + endpoints;
-        System.arraycopy(words, 0, all, 1, words.length);
-        return new Program(home).run(all);
+    private Program at(String endpoints) {
+        return new Program(home).withLeadingOptions(List.of("--endpoints=" + endpoints));
     }
 }

@@ -43,8 +43,8 @@ class NamedMembersIT {
 
     @Test
     void asksTheMemberAlone() {
-        Result one = run("@etcd2", "endpoint", "status");
-        Result two = run("@etcd3,etcd1", "endpoint", "status");
+        Result one = program().run("@etcd2", "endpoint", "status");
+        Result two = program().run("@etcd3,etcd1", "endpoint", "status");
 
         assertThat(one.error()).isEmpty();
         assertThat(one.output().lines()).singleElement().asString().startsWith(authority(1) + ", ");
@@ -58,8 +58,9 @@ class NamedMembersIT {
     @ParameterizedTest
     @ValueSource(strings = {"status", "downgrade validate 3.4.0", "auth status", "alarm list", "member list"})
     void asksTheMemberWhateverMembersAnswer(String line) {
-        Result result = run(
-                Stream.concat(Stream.of("@etcd2"), Stream.of(line.split(" "))).toArray(String[]::new));
+        Result result = program()
+                .run(Stream.concat(Stream.of("@etcd2"), Stream.of(line.split(" ")))
+                        .toArray(String[]::new));
 
         assertThat(result.error()).isEmpty();
         assertThat(result.status()).isZero();
@@ -67,7 +68,7 @@ class NamedMembersIT {
 
     @Test
     void asksAllMembersWhereverItStands() {
-        Result all = runAt(etcd.server(0).authority(), "@cluster", "endpoint", "status");
+        Result all = programAt(etcd.server(0).authority()).run("@cluster", "endpoint", "status");
 
         assertThat(all.output().lines()).hasSize(3);
     }
@@ -77,8 +78,8 @@ class NamedMembersIT {
     void reachesAMemberWhereTheSessionDoes() {
         String tunnel = "localhost:" + etcd.endpoints().get(0).port();
 
-        Result one = runAt(etcd.server(1).authority() + "," + tunnel, "@etcd1", "endpoint", "status");
-        Result other = runAt(tunnel, "@etcd3", "endpoint", "status");
+        Result one = programAt(etcd.server(1).authority() + "," + tunnel).run("@etcd1", "endpoint", "status");
+        Result other = programAt(tunnel).run("@etcd3", "endpoint", "status");
 
         assertThat(one.output()).startsWith(tunnel + ", ");
         assertThat(other.output()).startsWith("https://" + authority(2) + ", ");
@@ -91,8 +92,8 @@ class NamedMembersIT {
         etcd.server(0).kill();
         etcd.server(1).kill();
 
-        Result alive = run("@etcd3", "get", "k", "--consistency=s");
-        Result dead = run("@etcd1", "get", "k", "--consistency=s", "--dial-timeout=1s");
+        Result alive = program().run("@etcd3", "get", "k", "--consistency=s");
+        Result dead = program().run("@etcd1", "get", "k", "--consistency=s", "--dial-timeout=1s");
 
         assertThat(alive.error()).isEmpty();
         assertThat(alive.status()).isZero();
@@ -101,7 +102,7 @@ class NamedMembersIT {
 
     @Test
     void namesTheMembersThereAre() {
-        Result result = run("@etcd9", "get", "k");
+        Result result = program().run("@etcd9", "get", "k");
 
         assertThat(result.status()).isEqualTo(128);
         assertThat(result.error())
@@ -112,16 +113,14 @@ class NamedMembersIT {
         return etcd.server(server).authority();
     }
 
-    private Result run(String... words) {
-        String endpoints = etcd.endpoints().stream().map(Endpoint::authority).collect(Collectors.joining(","));
-        return runAt(endpoints, words);
+    private Program program() {
+        return programAt(etcd.endpoints().stream().map(Endpoint::authority).collect(Collectors.joining(",")));
     }
 
-    private Result runAt(String endpoints, String... words) {
-        List<String> all = new ArrayList<>(etcd.etcdctlFlags());
-        all.removeIf(flag -> flag.startsWith("--endpoints="));
-        all.add("--endpoints=" + endpoints);
-        all.addAll(List.of(words));
-        return new Program(home).run(all.toArray(String[]::new));
+    private Program programAt(String endpoints) {
+        List<String> options = new ArrayList<>(etcd.etcdctlFlags());
+        options.removeIf(flag -> flag.startsWith("--endpoints="));
+        options.add("--endpoints=" + endpoints);
+        return new Program(home).withLeadingOptions(options);
     }
 }

@@ -43,9 +43,9 @@ class StepDownIT {
                 .serverTls()
                 .with("--advertise-client-urls=http://127.0.0.1:" + spy.getLocalPort())
                 .start();
-        run("user", "add", "root", "--new-user-password=hunter2");
-        run("user", "grant-role", "root", "root");
-        run("auth", "enable");
+        program().run("user", "add", "root", "--new-user-password=hunter2");
+        program().run("user", "grant-role", "root", "root");
+        program().run("auth", "enable");
         assertThat(heard.size()).isZero();
     }
 
@@ -75,8 +75,9 @@ class StepDownIT {
                 "--at etcd1 put k v",
             })
     void nothingIsSentThere(String line) {
-        Result result = run(Stream.concat(Stream.of("--user=root:hunter2"), Stream.of(line.split(" ")))
-                .toArray(String[]::new));
+        Result result = program()
+                .run(Stream.concat(Stream.of("--user=root:hunter2"), Stream.of(line.split(" ")))
+                        .toArray(String[]::new));
 
         assertThat(heard.toString(StandardCharsets.ISO_8859_1)).isEmpty();
         assertThat(String.join("\n", result.error())).doesNotContain("internal error", "hunter2");
@@ -85,7 +86,7 @@ class StepDownIT {
     /** What is said to the listener needs no password to be worth hearing. */
     @Test
     void norWithoutALogin() {
-        Result result = run("@etcd1", "put", "k", "v");
+        Result result = program().run("@etcd1", "put", "k", "v");
 
         assertThat(heard.size()).isZero();
         assertThat(result.status()).isNotZero();
@@ -109,10 +110,8 @@ class StepDownIT {
         assertThat(heard.size()).isZero();
     }
 
-    private Result run(String... words) {
-        return new Program(home)
-                .run(Stream.concat(etcd.etcdctlFlags().stream(), Stream.of(words))
-                        .toArray(String[]::new));
+    private Program program() {
+        return new Program(home).withLeadingOptions(etcd.etcdctlFlags());
     }
 
     private void listen() {

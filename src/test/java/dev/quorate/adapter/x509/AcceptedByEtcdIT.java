@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.model.pki.IssueMode;
 import dev.quorate.model.pki.PkiPlan;
 import dev.quorate.model.pki.PkiStore;
+import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.TestPorts;
-import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ class AcceptedByEtcdIT {
     @TempDir
     Path home;
 
-    private final List<Process> processes = new ArrayList<>();
+    private final List<LoggedProcess> members = new ArrayList<>();
 
     private record Node(String name, String address, int clientPort, int peerPort) {
 
@@ -50,8 +50,8 @@ class AcceptedByEtcdIT {
 
     @AfterEach
     void stop() {
-        processes.forEach(Process::destroyForcibly);
-        processes.forEach(process -> process.onExit().join());
+        members.forEach(member -> member.process().destroyForcibly());
+        members.forEach(member -> member.process().onExit().join());
     }
 
     @ParameterizedTest
@@ -138,10 +138,7 @@ class AcceptedByEtcdIT {
         command.addAll(List.of("--key-file", server.keyFile().toString()));
         command.addAll(List.of("--peer-cert-file", peer.certificateFile().toString()));
         command.addAll(List.of("--peer-key-file", peer.keyFile().toString()));
-        processes.add(new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(home.resolve(node.name() + ".log").toFile())
-                .start());
+        members.add(LoggedProcess.start(new ProcessBuilder(command), home.resolve(node.name() + ".log")));
     }
 
     private static IssuedCertificate first(Map<String, IssuedCertificate> certificates, String... names) {
@@ -167,12 +164,15 @@ class AcceptedByEtcdIT {
                 client.keyFile().toString()));
         command.addAll(List.of(words));
         AtomicReference<String> output = new AtomicReference<>();
-        Waits.await("etcdctl succeeds").pollInterval(Duration.ofMillis(200)).untilAsserted(() -> {
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            output.set(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-            assertThat(process.waitFor()).as(output.get()).isZero();
-        });
+        LoggedProcess.await("etcdctl succeeds", members)
+                .pollInterval(Duration.ofMillis(200))
+                .untilAsserted(() -> {
+                    Process process = new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .start();
+                    output.set(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+                    assertThat(process.waitFor()).as(output.get()).isZero();
+                });
         return output.get();
     }
 }

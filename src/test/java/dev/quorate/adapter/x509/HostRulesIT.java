@@ -3,6 +3,7 @@ package dev.quorate.adapter.x509;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.x509.AlternativeName.Kind;
+import dev.quorate.testing.Tools;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,14 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Go has the last word on names, as etcd is written in it. */
 class HostRulesIT {
-
-    private static final List<Path> GO = List.of(Path.of("/usr/local/go/bin/go"), Path.of("/usr/bin/go"));
 
     private static final List<String> NAMES = List.of(
             "etcd1",
@@ -97,10 +95,7 @@ class HostRulesIT {
 
     @Test
     void goDecidesAlike() throws Exception {
-        Path go = GO.stream()
-                .filter(Files::isExecutable)
-                .findFirst()
-                .orElseGet(() -> Assumptions.abort("no Go is on this machine"));
+        Path go = Tools.require("go");
         List<String> lines = new ArrayList<>();
         List<String> ours = new ArrayList<>();
         for (String host : HOSTS) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.Program;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.PlanHashes;
+import dev.quorate.testing.StartedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,34 +25,31 @@ class ApprovedPlansIT {
     @TempDir
     private static Path home;
 
-    private static LocalCluster cluster;
+    @StartedCluster(members = 1)
+    static LocalCluster cluster;
 
     @BeforeAll
-    static void start() throws IOException {
-        cluster = LocalCluster.of(home, 1);
-        cluster.up();
-        assertThat(run("cluster up lab --yes").status()).as("saves the context").isZero();
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
+    static void saveContext() {
+        assertThat(program().runCommand("cluster up lab --yes").status())
+                .as("saves the context")
+                .isZero();
     }
 
     @Test
     void aChangeWithSeveralPlansIsPausedUntilTheNextIsApproved() {
         String rotate = "pki rotate-ca lab --soak 0s --allow-outage";
 
-        Program.Result stopped = run(rotate + " --approve " + hashOf(rotate));
+        Program.Result stopped = program().runCommand(rotate + " --approve " + hashOf(rotate));
         String next = hashOf("cluster resume lab");
-        Program.Result resumed = run("cluster resume lab --allow-outage --approve " + next);
-        Program.Result last = run(rotate + " --approve " + PlanHashes.in(resumed.output()));
+        Program.Result resumed = program().runCommand("cluster resume lab --allow-outage --approve " + next);
+        Program.Result last = program().runCommand(rotate + " --approve " + PlanHashes.in(resumed.output()));
 
         assertThat(stopped.status()).isNotZero();
         assertThat(PlanHashes.in(stopped.output())).isEqualTo(next);
         assertThat(resumed.error().getFirst()).contains("was paused by");
         assertThat(last.status()).as("%s", last.error()).isZero();
-        assertThat(run("cluster resume lab").error()).anyMatch(line -> line.contains("no rolling change"));
+        assertThat(program().runCommand("cluster resume lab").error())
+                .anyMatch(line -> line.contains("no rolling change"));
     }
 
     @Test
@@ -60,9 +57,9 @@ class ApprovedPlansIT {
         String renew = "--cluster lab pki renew --all --install";
         String hash = hashOf(renew);
 
-        Program.Result refused = run(renew + " --new-key --approve " + hash);
-        Program.Result drift = run("cluster drift lab");
-        Program.Result approved = run(renew + " --approve " + hash);
+        Program.Result refused = program().runCommand(renew + " --new-key --approve " + hash);
+        Program.Result drift = program().runCommand("cluster drift lab");
+        Program.Result approved = program().runCommand(renew + " --approve " + hash);
 
         assertThat(refused.error()).anyMatch(line -> line.contains("not the approved one"));
         assertThat(drift.status()).as(drift.output()).isZero();
@@ -76,8 +73,8 @@ class ApprovedPlansIT {
         List<String> hashes = new ArrayList<>();
 
         for (String role : List.of("one", "two")) {
-            run("--cluster lab role add " + role); // leaves the revision as it is
-            run("--cluster lab snapshot save " + folder.resolve(role));
+            program().runCommand("--cluster lab role add " + role); // leaves the revision as it is
+            program().runCommand("--cluster lab snapshot save " + folder.resolve(role));
             Files.copy(folder.resolve(role), file, StandardCopyOption.REPLACE_EXISTING);
             Files.setLastModifiedTime(file, FileTime.fromMillis(0));
             hashes.add(hashOf("recover restore " + file + " lab"));
@@ -87,10 +84,10 @@ class ApprovedPlansIT {
     }
 
     private static String hashOf(String line) {
-        return PlanHashes.in(run(line + " --dry-run").output());
+        return PlanHashes.in(program().runCommand(line + " --dry-run").output());
     }
 
-    private static Program.Result run(String line) {
-        return new Program(home).run(line.split(" "));
+    private static Program program() {
+        return new Program(home);
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.quorate.console.help.EveryStatement;
 import dev.quorate.testing.BuiltProgram;
+import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
@@ -134,16 +135,20 @@ class KilledConsoleE2E {
     }
 
     private void assertASecondConsoleIsToldWhoIsAtIt() throws Exception {
+        Path error = Files.createTempFile(home, "error", "");
         Process first = quorate.start(
                 Files.createTempFile(home, "output", ""),
-                Files.createTempFile(home, "error", ""),
+                error,
                 "cluster",
                 "restart",
                 "--file",
                 file.toString(),
                 "--yes");
         Path lock = home.resolve("quorate/clusters/killed/lock");
-        soon().until(() -> !first.isAlive() || (Files.exists(lock) && Files.size(lock) > 0));
+        new LoggedProcess(first, error)
+                .await("the lock")
+                .atMost(Duration.ofMinutes(5))
+                .until(() -> Files.exists(lock) && Files.size(lock) > 0);
 
         BuiltProgram.Result second = up();
         first.destroyForcibly().waitFor();

@@ -50,14 +50,14 @@ class PausedChangeIT {
 
     @Test
     void aPausedRestartHoldsOtherChangesBackAndIsContinuedElsewhere() {
-        Program.Result paused = restart(() -> run(second, "cluster pause lab"));
+        Program.Result paused = restart(() -> new Program(second).runCommand("cluster pause lab"));
         List<Program.Result> others = Stream.of(
                         "pki rotate-ca lab --yes",
                         RESTART + " --member etcd1",
                         "cluster grow etcd4=127.0.0.4 lab --yes")
-                .map(line -> run(first, line))
+                .map(line -> new Program(first).runCommand(line))
                 .toList();
-        Program.Result resumed = run(second, "cluster resume lab --yes");
+        Program.Result resumed = new Program(second).runCommand("cluster resume lab --yes");
 
         assertStopped(paused, "paused by");
         assertThat(others)
@@ -70,11 +70,11 @@ class PausedChangeIT {
 
     @Test
     void anAbortedRestartIsForgotten() {
-        Program.Result aborted = restart(() -> run(second, "cluster abort lab"));
+        Program.Result aborted = restart(() -> new Program(second).runCommand("cluster abort lab"));
 
         assertStopped(aborted, "aborted by");
         assertNothingToResume();
-        assertThat(run(first, RESTART + " --dry-run").output())
+        assertThat(new Program(first).runCommand(RESTART + " --dry-run").output())
                 .contains("record restart on lab", restarted(aborted).getFirst());
     }
 
@@ -83,8 +83,8 @@ class PausedChangeIT {
         List<Program.Result> others = new ArrayList<>();
 
         Program.Result taken = restart(() -> {
-            others.add(run(second, RESTART));
-            others.add(run(second, "cluster resume lab --yes"));
+            others.add(new Program(second).runCommand(RESTART));
+            others.add(new Program(second).runCommand("cluster resume lab --yes"));
         });
 
         assertThat(others.getFirst().error())
@@ -102,7 +102,7 @@ class PausedChangeIT {
     }
 
     private static void assertNothingToResume() {
-        assertThat(run(first, "cluster resume lab --yes").error())
+        assertThat(new Program(first).runCommand("cluster resume lab --yes").error())
                 .anyMatch(line -> line.contains("no rolling change of lab is in progress"));
     }
 
@@ -113,11 +113,7 @@ class PausedChangeIT {
                         afterEachMember.run();
                     }
                 })
-                .run(RESTART.split(" "));
-    }
-
-    private static Program.Result run(Path home, String line) {
-        return new Program(home).run(line.split(" "));
+                .runCommand(RESTART);
     }
 
     private static List<String> restarted(Program.Result result) {

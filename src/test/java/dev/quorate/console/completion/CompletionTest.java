@@ -20,7 +20,7 @@ class CompletionTest {
 
     @Test
     void proposesWordsWithWhatTheyAreAbout() {
-        Result result = complete("mem");
+        Result result = completion().run("mem");
 
         assertThat(result.output()).isEqualTo("member\tlist, add, remove, update, promote, replace\n");
     }
@@ -29,8 +29,8 @@ class CompletionTest {
     void asksTheContextsThereAre() {
         new Program(home).run("context", "save", "prod", "--endpoints", "127.0.0.1:1");
 
-        assertThat(complete("use", "").output()).isEqualTo("prod\n");
-        assertThat(complete("--context=p").output()).isEqualTo("--context=prod\n");
+        assertThat(completion().run("use", "").output()).isEqualTo("prod\n");
+        assertThat(completion().run("--context=p").output()).isEqualTo("--context=prod\n");
     }
 
     @Test
@@ -43,16 +43,16 @@ class CompletionTest {
                   - { name: etcd2, address: 10.0.0.2 }
                 """);
 
-        assertThat(complete("cluster", "up", "").output()).isEqualTo("prod\n");
-        assertThat(complete("cluster", "down", "--member", "").output()).isEqualTo("etcd1\netcd2\n");
-        assertThat(complete("host", "exec", "--hosts=etcd1,").output()).isEqualTo("--hosts=etcd1,etcd2\n");
+        assertThat(completion().run("cluster", "up", "").output()).isEqualTo("prod\n");
+        assertThat(completion().run("cluster", "down", "--member", "").output()).isEqualTo("etcd1\netcd2\n");
+        assertThat(completion().run("host", "exec", "--hosts=etcd1,").output()).isEqualTo("--hosts=etcd1,etcd2\n");
     }
 
     @Test
     void isSilentAndSoonDoneWhereTheClusterDoesNotAnswer() {
         long begin = System.nanoTime();
 
-        Result result = complete("--endpoints", "127.0.0.1:1", "get", "/");
+        Result result = completion().run("--endpoints", "127.0.0.1:1", "get", "/");
 
         assertThat(result).isEqualTo(new Result(0, "", List.of()));
         assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(15));
@@ -60,10 +60,12 @@ class CompletionTest {
 
     @Test
     void hasNothingToSayToWhatIsNoLine() {
-        assertThat(complete("get", "--nonsense", "").output()).isEmpty();
-        assertThat(complete("--endpoints", "", "--hex=maybe", "get", "x").output())
+        assertThat(completion().run("get", "--nonsense", "").output()).isEmpty();
+        assertThat(completion()
+                        .run("--endpoints", "", "--hex=maybe", "get", "x")
+                        .output())
                 .isEmpty();
-        assertThat(complete().output()).isEmpty();
+        assertThat(completion().run().output()).isEmpty();
     }
 
     @Test
@@ -75,11 +77,7 @@ class CompletionTest {
                 .contains("Error: invalid value \"powershell\" for <shell>: must be one of bash, zsh, fish");
     }
 
-    private Result complete(String... words) {
-        String[] line = new String[words.length + 2];
-        line[0] = "__complete";
-        line[1] = "--";
-        System.arraycopy(words, 0, line, 2, words.length);
-        return new Program(home).run(line);
+    private Program completion() {
+        return new Program(home).withLeadingOptions(List.of("__complete", "--"));
     }
 }

@@ -57,54 +57,66 @@ class ExplainIT {
                 "put /k v --dry-run=false|KV.Put"
             })
     void showsTheRequestsOfALineWithoutWriting(String line, String expected) {
-        run("put /k before");
-        String before = run("get '' --prefix -w json; user list; lease list").output();
+        program().runScript("put /k before");
+        String before = program()
+                .runScript("get '' --prefix -w json; user list; lease list")
+                .output();
 
-        Program.Result explained = run("explain " + line);
+        Program.Result explained = program().runScript("explain " + line);
 
         assertThat(explained.error()).isEmpty();
         assertThat(explained.output()).contains(expected).doesNotContain("hunter2");
-        assertThat(run("get '' --prefix -w json; user list; lease list").output())
+        assertThat(program()
+                        .runScript("get '' --prefix -w json; user list; lease list")
+                        .output())
                 .isEqualTo(before);
     }
 
     @Test
     void theNextLineWritesAgain() {
-        assertThat(run("explain put /k a; put /k b; get /k").output()).endsWith("OK\n/k\nb\n");
+        assertThat(program().runScript("explain put /k a; put /k b; get /k").output())
+                .endsWith("OK\n/k\nb\n");
     }
 
     @Test
     void failsIfTheLineWould() {
-        assertThat(run("explain member remove nobody").error().getFirst()).contains("the dry run failed", "nobody");
-        assertThat(run("get /k; explain gte /k"))
+        assertThat(program().runScript("explain member remove nobody").error().getFirst())
+                .contains("the dry run failed", "nobody");
+        assertThat(program().runScript("get /k; explain gte /k"))
                 .returns("", Program.Result::output)
                 .returns(128, Program.Result::status);
     }
 
     @Test
     void saysWhatProtectionWouldDoAndLeavesIt() {
-        run("context save prod; protect prod; explain unprotect prod; context delete prod --dry-run --yes");
+        program()
+                .runScript(
+                        "context save prod; protect prod; explain unprotect prod; context delete prod --dry-run --yes");
 
-        assertThat(run("explain del '' --prefix --context prod").output())
+        assertThat(program().runScript("explain del '' --prefix --context prod").output())
                 .contains("refused until the cluster is unlocked");
     }
 
     @Test
     void aDryRunSavesNoContext() {
-        assertThat(run("context save rehearsed --dry-run").status()).isZero();
+        program().scriptSucceeds("context save rehearsed --dry-run");
 
-        assertThat(run("context list").output()).doesNotContain("rehearsed");
+        assertThat(program().runScript("context list").output()).doesNotContain("rehearsed");
     }
 
     @Test
     void aDryRunRenewsNoLease() {
-        assertThat(run("lease keep-alive 1f --once --dry-run").error().getFirst())
+        assertThat(program()
+                        .runScript("lease keep-alive 1f --once --dry-run")
+                        .error()
+                        .getFirst())
                 .contains("stopped before the first change: Lease.LeaseKeepAlive");
     }
 
     @Test
     void aDryRunShowsTheRequestOfEachLineAndSucceeds() {
-        Program.Result result = run("set dry-run true; put /dry hunter2; user add dry:hunter2; get /dry; user list");
+        Program.Result result =
+                program().runScript("set dry-run true; put /dry hunter2; user add dry:hunter2; get /dry; user list");
 
         assertThat(result.error())
                 .satisfiesExactly(
@@ -115,18 +127,24 @@ class ExplainIT {
 
     @Test
     void aMemberIsFoundByTheBeginningOfItsId() {
-        String id = run("member list").output().split(",", 2)[0];
+        String id = program().runScript("member list").output().split(",", 2)[0];
 
-        assertThat(run("explain member remove " + id.substring(0, 4)).output()).contains("ID=" + id);
-        assertThat(run("explain member remove " + id.substring(0, 3)).output()).doesNotContain(id);
+        assertThat(program()
+                        .runScript("explain member remove " + id.substring(0, 4))
+                        .output())
+                .contains("ID=" + id);
+        assertThat(program()
+                        .runScript("explain member remove " + id.substring(0, 3))
+                        .output())
+                .doesNotContain(id);
     }
 
     @Test
     void leavesTheSessionAsItIs() {
-        run("context save other --endpoints 192.0.2.1:2379; use --none");
+        program().runScript("context save other --endpoints 192.0.2.1:2379; use --none");
 
-        Program.Result result =
-                run("explain use other; explain connect 192.0.2.2; explain set hex true; put /k v; get /k");
+        Program.Result result = program()
+                .runScript("explain use other; explain connect 192.0.2.2; explain set hex true; put /k v; get /k");
 
         assertThat(result.output()).contains("-> 192.0.2.1:2379").endsWith("OK\n/k\nv\n");
     }
@@ -136,36 +154,35 @@ class ExplainIT {
         Files.writeString(home.resolve("inner"), "member remove x\n");
         Path script = Files.writeString(home.resolve("outer"), "put /script hunter2\nif quorum\ninclude inner\nend\n");
 
-        String output = run("explain run " + script + "; get /script").output();
+        String output =
+                program().runScript("explain run " + script + "; get /script").output();
 
         assertThat(output)
                 .contains("outer:1: put (writes)", "inner:1: member remove (destroys)")
                 .doesNotContain("hunter2");
     }
 
-    private Program.Result run(String lines) {
-        return new Program(home)
-                .with("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text())
-                .run("-c", lines);
+    private Program program() {
+        return new Program(home).withEndpoints(etcd.endpoints().getFirst().text());
     }
 
     @Test
     void checksTheValuesOfSettingsBeforeAScriptRuns() throws Exception {
-        Program.Result result = run("put /first 1; set dry-run maybe");
+        Program.Result result = program().runScript("put /first 1; set dry-run maybe");
 
         assertThat(result.error().toString()).contains("maybe", "nothing was run");
     }
 
     @Test
     void takesOnForASettingThatIsTrueOrFalse() throws Exception {
-        assertThat(run("set dry-run on; put /on 1; set dry-run off; assert not exists /on")
-                        .status())
-                .isZero();
+        program().scriptSucceeds("set dry-run on; put /on 1; set dry-run off; assert not exists /on");
     }
 
     @Test
     void saysThatAValueIsNoReferenceToASecretUnlessItIsQuoted() throws Exception {
-        assertThat(run("put /sec @env:HOME; del /sec").error().toString()).contains("stored as it is");
-        assertThat(run("put /sec '@env:HOME'; del /sec").error().toString()).doesNotContain("stored as it is");
+        assertThat(program().runScript("put /sec @env:HOME; del /sec").error().toString())
+                .contains("stored as it is");
+        assertThat(program().runScript("put /sec '@env:HOME'; del /sec").error().toString())
+                .doesNotContain("stored as it is");
     }
 }

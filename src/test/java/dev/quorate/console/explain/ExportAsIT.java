@@ -6,6 +6,7 @@ import dev.quorate.Program;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.RawText;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.Shell;
@@ -14,9 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +64,8 @@ class ExportAsIT {
             assertThat(bash(exported(form + " put -- " + Quoting.of(text) + " " + Quoting.of(value))))
                     .isEqualTo("OK\n");
 
-            assertThat(run("get --hex --print-value-only -- " + Quoting.of(text))
+            assertThat(program()
+                            .runScript("get --hex --print-value-only -- " + Quoting.of(text))
                             .output())
                     .isEqualTo(GoText.hex(RawText.bytes(value)) + "\n");
         }
@@ -83,11 +83,11 @@ class ExportAsIT {
                 "lease timetolive 0x1f"
             })
     void etcdctlPrintsWhatTheLinePrints(String line) {
-        run("put /same 'a b'");
+        program().runScript("put /same 'a b'");
 
         assertThat(bash(exported("etcdctl " + line)))
                 .isNotEmpty()
-                .isEqualTo(run(line).output());
+                .isEqualTo(program().runScript(line).output());
     }
 
     @Test
@@ -108,7 +108,8 @@ class ExportAsIT {
         Files.writeString(home.resolve("lines"), "one\ntwo");
         bash("INPUT_FILE=lines\n" + exported("bash put /in/secret <<END\nhunter2\nmore\nEND\n"));
 
-        assertThat(run("get /in/ --prefix --print-value-only").output()).isEqualTo("one\ntwo\ngiven\nfrom a file\n");
+        assertThat(program().runScript("get /in/ --prefix --print-value-only").output())
+                .isEqualTo("one\ntwo\ngiven\nfrom a file\n");
         assertThat(exported("bash put /in/token hunter2")).doesNotContain("export SECRET_1");
     }
 
@@ -142,7 +143,7 @@ class ExportAsIT {
                 "txn --then $'get a\\ndel b'"
             })
     void refusesWhatEtcdctlWouldDoDifferently(String line) {
-        assertThat(run("export-as etcdctl " + line))
+        assertThat(program().runScript("export-as etcdctl " + line))
                 .returns(4, Program.Result::status)
                 .returns("", Program.Result::output);
     }
@@ -154,31 +155,30 @@ class ExportAsIT {
 
         new Program(home).with("ETCDCTL_PASSWORD", PASSWORD).run(arguments.split("\0"));
 
-        assertThat(run("get '/own *'").output()).isEqualTo("/own *\n-v\n");
+        assertThat(program().runScript("get '/own *'").output()).isEqualTo("/own *\n-v\n");
     }
 
     @Test
     void aPlaybookEvaluatesNothingInItsData() throws IOException {
-        Assumptions.assumeFalse(bash("command -v ansible-playbook || true").isEmpty(), "Ansible is not installed");
+        Tools.require("ansible-playbook");
         String value = "{{ 6 * 7 }} $HOME: #' {%\n- b creates=/";
         Files.writeString(home.resolve("play.yaml"), exported("ansible put /play " + Quoting.of(value)));
 
         bash("HOME=$PWD LC_ALL=C.UTF-8 ansible-playbook play.yaml </dev/null");
 
-        assertThat(run("get /play --print-value-only").output()).isEqualTo(value + "\n");
+        assertThat(program().runScript("get /play --print-value-only").output()).isEqualTo(value + "\n");
     }
 
     private static String exported(String line) {
-        Program.Result result = run("export-as " + line);
-        assertThat(result.status()).as("%s", result).isZero();
+        Program.Result result = program().scriptSucceeds("export-as " + line);
         assertThat(result.toString()).doesNotContain("hunter2");
         return result.output();
     }
 
-    private static Program.Result run(String line) {
+    private static Program program() {
         return new Program(home)
-                .run(Stream.concat(etcd.etcdctlFlags().stream(), Stream.of("--user=root:" + PASSWORD, "-c", line))
-                        .toArray(String[]::new));
+                .withLeadingOptions(etcd.etcdctlFlags())
+                .withLeadingOptions(List.of("--user=root:" + PASSWORD));
     }
 
     private static String bash(String text) {

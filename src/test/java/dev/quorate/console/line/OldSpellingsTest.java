@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.Program;
 import dev.quorate.Program.Result;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +35,7 @@ class OldSpellingsTest {
                 "mem li          | ",
             })
     void runsWithARemark(String line, String remark) {
-        Result result = run(line);
+        Result result = program().runCommand(line);
 
         assertThat(result.error()).last().asString().doesNotContain("unknown command");
         assertThat(result.error()).anyMatch(told -> told.contains(NOWHERE));
@@ -61,19 +59,14 @@ class OldSpellingsTest {
                 "gte k           | did you mean get?",
             })
     void isRefusedWithTodaysCommand(String line, String hint) {
-        Result result = run(line);
+        Result result = program().runCommand(line);
 
         assertThat(result.status()).isEqualTo(128);
         assertThat(result.output()).isEmpty();
         assertThat(result.error()).contains("Hint: " + hint);
     }
 
-    private Result run(String line) {
-        List<String> words = new ArrayList<>(List.of(line.split(" +")));
-        return new Program(home)
-                .with("ETCDCTL_ENDPOINTS", NOWHERE)
-                .with("ETCDCTL_DIAL_TIMEOUT", "500ms")
-                .with("ETCDCTL_COMMAND_TIMEOUT", "1s")
-                .run(words.toArray(String[]::new));
+    private Program program() {
+        return new Program(home).withEndpoints(NOWHERE).withTimeouts("500ms", "1s");
     }
 }

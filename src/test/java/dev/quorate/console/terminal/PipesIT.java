@@ -3,6 +3,7 @@ package dev.quorate.console.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.terminal.Key;
 import dev.quorate.testing.terminal.TerminalDriver;
 import java.time.Duration;
@@ -37,6 +38,7 @@ class PipesIT extends SharedConsole {
 
     @Test
     void showsPageByPageWhatDoesNotFitTheScreen() throws Exception {
+        Tools.require("less");
         console.enter("numbers");
         console.await(
                 "first page",
@@ -51,6 +53,9 @@ class PipesIT extends SharedConsole {
     @ParameterizedTest
     @CsvSource({"tr a-z A-Z | grep NO77, NO77", "'', no100", "not-installed -x, no5"})
     void usesThePagerOfTheEnvironmentIfItIsInstalled(String pager, String shown) throws Exception {
+        if (pager.startsWith("not-installed")) {
+            Tools.require("less");
+        }
         try (TerminalDriver own = console(home).environment("PAGER", pager).start()) {
             own.awaitCursorLine(PROMPT);
 
@@ -60,6 +65,7 @@ class PipesIT extends SharedConsole {
 
     @Test
     void ctrlCEndsThePagerAndNotTheConsole() throws Exception {
+        Tools.require("less");
         console.enter("numbers");
         console.await("first page", screen -> screen.cursorLine().startsWith(":"));
 
@@ -89,6 +95,7 @@ class PipesIT extends SharedConsole {
 
     @Test
     void completesFiltersAndColumns() throws Exception {
+        Tools.require("less");
         console.enter("numbers")
                 .await("first page", screen -> screen.cursorLine().startsWith(":"));
         console.type("q").awaitCursorLine(PROMPT);
@@ -119,6 +126,7 @@ class PipesIT extends SharedConsole {
 
     @Test
     void aPagerStartsAfterTheQuestionsOfItsLine() throws Exception {
+        Tools.require("less");
         console.enter("ask | less -X").awaitCursorLine("name? (100%)");
 
         console.enter("q and q").await("hello q and q");

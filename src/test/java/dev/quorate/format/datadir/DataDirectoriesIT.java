@@ -77,7 +77,7 @@ class DataDirectoriesIT {
     void aNewClusterKeepsTheEntriesThatAreCommittedByHand(String version) throws Exception {
         try (EtcdCluster etcd = EtcdCluster.of(version).members(3).start()) {
             etcdctl(etcd, version, "put", "before", "value");
-            EtcdServer leader = leader(etcd, version);
+            EtcdServer leader = etcd.server(etcd.leader());
             etcd.servers().stream().filter(server -> server != leader).forEach(EtcdServer::kill);
             assertThatThrownBy(() -> Shell.run(
                             etcd.directory(),
@@ -153,16 +153,6 @@ class DataDirectoriesIT {
                     .as("once etcd has purged it")
                     .isEmpty();
         }
-    }
-
-    private static EtcdServer leader(EtcdCluster etcd, String version) {
-        String status = etcdctl(etcd, version, "endpoint", "status", "--write-out=simple");
-        String endpoint =
-                status.lines().filter(line -> line.contains("true")).findFirst().orElseThrow();
-        return etcd.servers().stream()
-                .filter(server -> endpoint.contains(server.authority()))
-                .findFirst()
-                .orElseThrow();
     }
 
     private static String etcdctl(EtcdCluster etcd, String version, String... words) {

@@ -62,10 +62,10 @@ public final class AdoptedNodes implements AutoCloseable {
 
     /** What {@code recover} says of a cluster that is not healthy. */
     public String diagnosis(String... more) {
-        Program.Result result = console.console()
-                .run(Stream.concat(Stream.of("recover"), Stream.of(more)).toArray(String[]::new));
-        assertThat(result.status()).as(result.output()).isNotZero();
-        return result.output();
+        return console.console()
+                .withLeadingOptions(List.of("recover"))
+                .fails(more)
+                .output();
     }
 
     /** Runs the one command that {@code recover} recommends, and returns it. */

@@ -73,8 +73,8 @@ final class MaintenanceIT {
 
     @Test
     void movesTheLeader() {
-        Endpoint leader = endpoint(true);
-        Endpoint follower = endpoint(false);
+        Endpoint leader = leader();
+        Endpoint follower = follower();
         long target = client.maintenance().status(follower).header().memberId();
 
         assertThatThrownBy(() -> client.maintenance().moveLeader(follower, target))
@@ -86,7 +86,7 @@ final class MaintenanceIT {
 
     @Test
     void defragments() {
-        assertThat(client.maintenance().defragment(endpoint(false))).isNotNull();
+        assertThat(client.maintenance().defragment(follower())).isNotNull();
     }
 
     @Test
@@ -94,7 +94,7 @@ final class MaintenanceIT {
         ByteArrayOutputStream saved = new ByteArrayOutputStream();
         List<Long> remaining = new ArrayList<>();
 
-        String version = client.maintenance().snapshot(endpoint(false), (part, left) -> {
+        String version = client.maintenance().snapshot(follower(), (part, left) -> {
             byte[] bytes = new byte[part.remaining()];
             part.get(bytes);
             saved.writeBytes(bytes);
@@ -112,7 +112,7 @@ final class MaintenanceIT {
 
     @Test
     void endsTheSnapshotWhenItCannotBeKept() {
-        assertThatThrownBy(() -> client.maintenance().snapshot(endpoint(false), (part, left) -> {
+        assertThatThrownBy(() -> client.maintenance().snapshot(follower(), (part, left) -> {
                     throw new IOException("disk full");
                 }))
                 .isInstanceOf(IOException.class)
@@ -130,13 +130,11 @@ final class MaintenanceIT {
                 .hasMessage("etcdserver: invalid downgrade target version");
     }
 
-    private static Endpoint endpoint(boolean leading) {
-        return etcd.endpoints().stream()
-                .filter(endpoint -> {
-                    var status = client.maintenance().status(endpoint);
-                    return (status.leader() == status.header().memberId()) == leading;
-                })
-                .findFirst()
-                .orElseThrow();
+    private static Endpoint leader() {
+        return etcd.endpoints().get(etcd.leader());
+    }
+
+    private static Endpoint follower() {
+        return etcd.endpoints().get((etcd.leader() + 1) % etcd.endpoints().size());
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.remote.ssh;
 
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.OpenSshServer;
 import java.io.IOException;
@@ -38,7 +39,17 @@ record LoopbackLogin(OpenSshServer server, Path home) {
     Path key(String name, String type, String passphrase) {
         Path key = home.resolve(name);
         if (!Files.exists(key)) {
-            Shell.run(home, List.of("ssh-keygen", "-q", "-t", type, "-N", passphrase, "-f", key.toString()));
+            Shell.run(
+                    home,
+                    List.of(
+                            Tools.require("ssh-keygen").toString(),
+                            "-q",
+                            "-t",
+                            type,
+                            "-N",
+                            passphrase,
+                            "-f",
+                            key.toString()));
         }
         return key;
     }

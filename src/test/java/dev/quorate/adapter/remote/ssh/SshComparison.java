@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ final class SshComparison {
     private final Map<String, String> environment = new HashMap<>();
 
     SshComparison(Path home) throws IOException {
+        Tools.require("ssh");
         this.home = home;
         Files.createDirectories(home.resolve(".ssh"));
         environment.put("HOME", home.toString());
@@ -63,7 +65,9 @@ final class SshComparison {
     String keygen(Object... arguments) {
         return Shell.run(
                 home,
-                Stream.concat(Stream.of("ssh-keygen"), Stream.of(arguments).map(String::valueOf))
+                Stream.concat(
+                                Stream.of(Tools.require("ssh-keygen").toString()),
+                                Stream.of(arguments).map(String::valueOf))
                         .toList());
     }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.TestPorts;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.OpenSshServer;
@@ -341,16 +343,26 @@ class SshConfigIT {
     }
 
     private String proxyCommand() {
-        Path program = HelperProgram.find("ssh", ssh.environment()).orElseThrow();
+        Path program = Tools.require("ssh");
         return "ProxyCommand %s -F %s -W %%h:%d relay".formatted(program, ssh.file(), server.port());
     }
 
     /** The socket of a new agent that has a key. */
     private Path agent(Path key) throws IOException {
         Path socket = home.resolve("agent " + agents.size());
-        agents.add(new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString()).start());
-        Waits.await("the agent listens").until(() -> Files.exists(socket));
-        Shell.run(home, List.of("env", "SSH_AUTH_SOCK=" + socket, "ssh-add", "-q", key.toString()));
+        LoggedProcess agent = LoggedProcess.start(
+                new ProcessBuilder(Tools.require("ssh-agent").toString(), "-D", "-a", socket.toString()),
+                Path.of(socket + ".log"));
+        agents.add(agent.process());
+        agent.await("the agent listens").until(() -> Files.exists(socket));
+        Shell.run(
+                home,
+                List.of(
+                        "env",
+                        "SSH_AUTH_SOCK=" + socket,
+                        Tools.require("ssh-add").toString(),
+                        "-q",
+                        key.toString()));
         return socket;
     }
 }

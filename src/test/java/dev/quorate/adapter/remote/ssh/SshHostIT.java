@@ -10,6 +10,7 @@ import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.NewFile;
 import dev.quorate.adapter.remote.PresentFile;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.OpenSshServer;
@@ -21,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -131,14 +133,16 @@ class SshHostIT {
 
     @Test
     void anInterruptionEndsTheProcessGroupOnTheHost() throws Exception {
-        Thread running = Thread.ofVirtual().start(() -> {
-            try {
-                host.run(ShellCommand.reads("sh", "-c", "sleep 4712 | cat"));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
-        awaitProcess("sleep 4712");
+        Tools.require("pgrep");
+        var command = new FutureTask<>(() -> host.run(ShellCommand.reads("sh", "-c", "sleep 4712 | cat")));
+        Thread running = Thread.ofVirtual().start(command);
+        Waits.await("sleep runs")
+                .failFast(() -> {
+                    if (command.isDone()) {
+                        throw new AssertionError("the command exited: " + command.get());
+                    }
+                })
+                .until(() -> !processes("sleep 4712").isEmpty());
 
         running.interrupt();
         running.join(Duration.ofSeconds(10));
@@ -255,11 +259,8 @@ class SshHostIT {
         assertThatThrownBy(() -> host.files().sha256(home.resolve("absent"))).hasMessageContaining("absent");
     }
 
-    private static void awaitProcess(String words) {
-        Waits.await(words + " runs").until(() -> !processes(words).isEmpty());
-    }
-
     private static String processes(String words) {
+        Tools.require("pgrep");
         return Shell.run(Path.of("/"), List.of("sh", "-c", "pgrep -fx '" + words + "' || true"))
                 .strip();
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.testing.LoggedProcess;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.OpenSshServer;
@@ -122,20 +124,30 @@ class SshLoginIT {
     @Test
     void takesKeysOfTheAgent() throws Exception {
         Path socket = home.resolve("agent");
-        Process agent = new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString()).start();
+        LoggedProcess agent = LoggedProcess.start(
+                new ProcessBuilder(Tools.require("ssh-agent").toString(), "-D", "-a", socket.toString()),
+                home.resolve("agent.log"));
         try {
-            Waits.await("the agent listens").until(() -> Files.exists(socket));
+            agent.await("the agent listens").until(() -> Files.exists(socket));
             Path stranger = login.key("stranger", "ecdsa", "");
             Path friend = login.authorized("friend", "rsa", "");
             String add = "SSH_AUTH_SOCK=" + socket;
-            Shell.run(home, List.of("env", add, "ssh-add", "-q", stranger.toString(), friend.toString()));
+            Shell.run(
+                    home,
+                    List.of(
+                            "env",
+                            add,
+                            Tools.require("ssh-add").toString(),
+                            "-q",
+                            stranger.toString(),
+                            friend.toString()));
             Map<String, String> environment = login.environment();
             environment.put("SSH_AUTH_SOCK", socket.toString());
             connections = new SshHosts(SshQuestions.nobody(), environment, LoopbackLogin.LIMITS);
 
             assertThat(comesIn(login.settings().withIdentities(List.of()))).isTrue();
         } finally {
-            agent.destroy();
+            agent.process().destroy();
         }
     }
 
@@ -254,14 +266,21 @@ class SshLoginIT {
         assertThat(comesIn(SshQuestions.nobody(), settings)).isTrue();
 
         assertThat(operator.asked()).hasSize(1);
-        assertThat(Shell.run(home, List.of("ssh-keygen", "-F", server.knownAs(), "-f", known.toString())))
+        assertThat(Shell.run(
+                        home,
+                        List.of(
+                                Tools.require("ssh-keygen").toString(),
+                                "-F",
+                                server.knownAs(),
+                                "-f",
+                                known.toString())))
                 .contains("ssh-ed25519");
     }
 
     @Test
     void knowsHashedHostsAndPrefersTheTypeOfKeyThatIsKnown() throws Exception {
         Path known = Files.writeString(home.resolve("known"), server.knownLine("ecdsa"));
-        Shell.run(home, List.of("ssh-keygen", "-q", "-H", "-f", known.toString()));
+        Shell.run(home, List.of(Tools.require("ssh-keygen").toString(), "-q", "-H", "-f", known.toString()));
         assertThat(Files.readString(known)).startsWith("|1|");
 
         assertThat(comesIn(SshQuestions.nobody(), login.settings().withKnownHosts(Optional.of(known))))
@@ -300,20 +319,21 @@ class SshLoginIT {
 
     @Test
     void noticesAServerThatNoLongerAnswersDuringACommand() throws Exception {
+        Tools.require("pgrep");
         connections = login.connections();
         Host host = connections.host(login.settings());
         CompletableFuture<Throwable> end = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> {
             try {
-                host.run(ShellCommand.reads("sleep", "4740"));
+                end.complete(new AssertionError("sleep exited: " + host.run(ShellCommand.reads("sleep", "4740"))));
             } catch (OperatorException | InterruptedException e) {
                 end.complete(e);
             }
         });
-        long sleeper = sleeper();
+        long sleeper = sleeper(end);
         ProcessHandle session = sessionOf(sleeper);
 
-        Shell.run(home, List.of("kill", "-STOP", Long.toString(session.pid())));
+        Shell.run(home, List.of("sh", "-c", "kill -STOP " + session.pid()));
 
         assertThat(end.get()).hasMessageContaining("was lost during 'sleep 4740'");
         session.destroyForcibly();
@@ -321,9 +341,10 @@ class SshLoginIT {
         assertThat(comesIn(login.settings())).isTrue();
     }
 
-    private long sleeper() {
+    private long sleeper(CompletableFuture<Throwable> end) {
         List<String> search = List.of("sh", "-c", "pgrep -fx 'sleep 4740' || true");
         return Long.parseLong(Waits.await("the command runs")
+                .failFast(() -> assertThat(end).isNotDone())
                 .until(() -> Shell.run(home, search).strip(), found -> !found.isEmpty()));
     }
 

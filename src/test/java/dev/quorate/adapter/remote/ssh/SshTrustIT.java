@@ -3,6 +3,7 @@ package dev.quorate.adapter.remote.ssh;
 import static dev.quorate.adapter.remote.ssh.SshComparison.publicKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.OpenSshServer;
 import java.io.IOException;
@@ -48,7 +49,19 @@ class SshTrustIT {
         for (String type : TYPES) {
             for (String name : List.of("host_" + type, "authority_" + type)) {
                 String bits = type.equals("rsa") ? "2048" : "256";
-                Shell.run(keys, List.of("ssh-keygen", "-q", "-t", type, "-b", bits, "-N", "", "-f", name));
+                Shell.run(
+                        keys,
+                        List.of(
+                                Tools.require("ssh-keygen").toString(),
+                                "-q",
+                                "-t",
+                                type,
+                                "-b",
+                                bits,
+                                "-N",
+                                "",
+                                "-f",
+                                name));
             }
         }
     }

@@ -223,7 +223,7 @@ class SystemdHostIT {
         services.start(name);
         services.kill(name);
         String wait = "until systemctl show -p SubState %s | grep -q %s; do sleep 0.1; done".formatted(name, subState);
-        hosts.run("etcd1", "sh", "-c", wait);
+        hosts.run("etcd1", "timeout", "60", "sh", "-c", wait);
         return services;
     }
 

@@ -1,7 +1,6 @@
 package dev.quorate.console.completion.script;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.terminal.Key;
 import dev.quorate.testing.terminal.TerminalDriver;
 import java.io.IOException;
@@ -11,7 +10,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,12 +90,8 @@ class CompletionScriptsIT {
         return Path.of("completions", "quorate." + shell).toAbsolutePath();
     }
 
-    private static boolean isHere(String shell) {
-        return Stream.of(System.getenv("PATH").split(":")).anyMatch(each -> Files.isExecutable(Path.of(each, shell)));
-    }
-
     private void press(String shell, List<String> flags, String preparation) throws IOException, InterruptedException {
-        assumeTrue(isHere(shell), shell + " is not here: its completion is not tested");
+        Tools.require(shell);
         List<String> command = new ArrayList<>(List.of(shell));
         command.addAll(flags);
         try (TerminalDriver terminal = TerminalDriver.program(command)

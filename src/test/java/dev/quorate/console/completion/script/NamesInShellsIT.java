@@ -1,10 +1,10 @@
 package dev.quorate.console.completion.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.console.completion.Proposal;
 import dev.quorate.kernel.output.RawText;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.terminal.Key;
 import dev.quorate.testing.terminal.TerminalDriver;
 import java.io.IOException;
@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,7 +97,7 @@ class NamesInShellsIT {
     }
 
     private void press(Shell shell, List<String> flags, String start, List<String> quotes) throws Exception {
-        assumeTrue(isHere(shell.word()), shell.word() + " is not here: its completion is not tested");
+        Tools.require(shell.word());
         Path program = Files.writeString(home.resolve("quorate"), STAND_IN);
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
         List<String> failures = new ArrayList<>();
@@ -158,9 +157,5 @@ class NamesInShellsIT {
 
     private String shown() throws IOException {
         return new String(Files.readAllBytes(home.resolve("shown")), StandardCharsets.UTF_8);
-    }
-
-    private static boolean isHere(String shell) {
-        return Stream.of(System.getenv("PATH").split(":")).anyMatch(each -> Files.isExecutable(Path.of(each, shell)));
     }
 }

@@ -47,24 +47,26 @@ class AccessIT {
     void letsUsersDoWhatTheirRolesPermit() {
         enable();
 
-        assertThat(run("put", "app/a", "1", "--user", "ann:annpw").output()).isEqualTo("OK\n");
-        assertThat(run("put", "other", "1", "--user", "ann:annpw").error())
+        assertThat(program().run("put", "app/a", "1", "--user", "ann:annpw").output())
+                .isEqualTo("OK\n");
+        assertThat(program().run("put", "other", "1", "--user", "ann:annpw").error())
                 .startsWith("Error: etcdserver: permission denied");
-        assertThat(run("get", "app/a", "--user", "ann:wrong").error())
+        assertThat(program().run("get", "app/a", "--user", "ann:wrong").error())
                 .startsWith("Error: etcdserver: authentication failed, invalid user ID or password");
-        assertThat(run("get", "app/a").error()).startsWith("Error: etcdserver: user name is empty");
-        assertThat(run("auth", "disable", "--user", "root:rootpw").output()).isEqualTo("Authentication Disabled\n");
-        assertThat(run("get", "app/a").output()).isEqualTo("app/a\n1\n");
+        assertThat(program().run("get", "app/a").error()).startsWith("Error: etcdserver: user name is empty");
+        assertThat(program().run("auth", "disable", "--user", "root:rootpw").output())
+                .isEqualTo("Authentication Disabled\n");
+        assertThat(program().run("get", "app/a").output()).isEqualTo("app/a\n1\n");
     }
 
     @Test
     void saysWhoMayDoWhat() {
         enable();
 
-        Result yes = run("access", "can", "ann", "write", "app/x", "--user", "root:rootpw");
-        Result no = run("access", "can", "ann", "write", "app", "--user", "root:rootpw");
-        Result partly = run("access", "can", "ann", "read", "", "--prefix", "--user", "ann:annpw");
-        Result root = run("access", "can", "root", "read", "", "--prefix", "--user", "root:rootpw");
+        Result yes = program().run("access", "can", "ann", "write", "app/x", "--user", "root:rootpw");
+        Result no = program().run("access", "can", "ann", "write", "app", "--user", "root:rootpw");
+        Result partly = program().run("access", "can", "ann", "read", "", "--prefix", "--user", "ann:annpw");
+        Result root = program().run("access", "can", "root", "read", "", "--prefix", "--user", "root:rootpw");
 
         assertThat(yes)
                 .isEqualTo(
@@ -78,7 +80,7 @@ class AccessIT {
 
     @Test
     void tellsWhetherAuthenticationIsOnOrWhichVersionCould() {
-        Result status = run("auth", "status");
+        Result status = program().run("auth", "status");
 
         if (version.equals(EtcdBinaries.V3_4)) {
             assertThat(status.status()).isEqualTo(4);
@@ -93,16 +95,16 @@ class AccessIT {
 
     @Test
     void addsAUserWhoHasNoPassword() {
-        Result added = run("user", "add", "ann", "--no-password");
+        Result added = program().run("user", "add", "ann", "--no-password");
 
         assertThat(added).isEqualTo(new Result(0, "User ann created\n", List.of()));
         enable();
-        assertThat(run("get", "a", "--user", "ann:").status()).isNotZero();
+        program().fails("get", "a", "--user", "ann:");
     }
 
     @Test
     void warnsOfAnEmptyPassword() {
-        Result added = run("user", "add", "ann:");
+        Result added = program().run("user", "add", "ann:");
 
         assertThat(added.output()).isEqualTo("User ann created\n");
         assertThat(added.error()).containsExactly("Warning: the password of ann is empty, so anyone can log in as ann");
@@ -112,19 +114,20 @@ class AccessIT {
     void doesNotTakeARefusalForALostQuorum() {
         enable();
 
-        Result status = run("status", "--user", "ann:annpw");
+        Result status = program().run("status", "--user", "ann:annpw");
 
         assertThat(status.output() + status.error()).doesNotContain("NO QUORUM").doesNotContain("NO-QUORUM");
     }
 
     @Test
     void writesPasswordsNowhere() throws IOException {
-        run("user", "add", "ann:hunter2");
-        run("user", "add", "--interactive=false", "bob:hunter2");
-        run("user", "add", "cid", "--new-user-password", "hunter2");
-        List<String> errors = new ArrayList<>(run("user", "add", "ann:hunter2").error());
-        errors.addAll(run("user", "add", "dan", "hunter2").error());
-        errors.addAll(run("user", "passwd", "ann", "hunter2").error());
+        program().run("user", "add", "ann:hunter2");
+        program().run("user", "add", "--interactive=false", "bob:hunter2");
+        program().run("user", "add", "cid", "--new-user-password", "hunter2");
+        List<String> errors =
+                new ArrayList<>(program().run("user", "add", "ann:hunter2").error());
+        errors.addAll(program().run("user", "add", "dan", "hunter2").error());
+        errors.addAll(program().run("user", "passwd", "ann", "hunter2").error());
 
         assertThat(String.join("\n", errors)).doesNotContain("hunter2");
         try (Stream<Path> files = Files.walk(home)) {
@@ -135,17 +138,15 @@ class AccessIT {
     }
 
     private void enable() {
-        run("user", "add", "root:rootpw");
-        run("user", "add", "ann:annpw");
-        run("role", "add", "app");
-        run("role", "grant-permission", "app", "readwrite", "app/", "--prefix");
-        run("user", "grant-role", "ann", "app");
-        assertThat(run("auth", "enable").output()).isEqualTo("Authentication Enabled\n");
+        program().run("user", "add", "root:rootpw");
+        program().run("user", "add", "ann:annpw");
+        program().run("role", "add", "app");
+        program().run("role", "grant-permission", "app", "readwrite", "app/", "--prefix");
+        program().run("user", "grant-role", "ann", "app");
+        assertThat(program().run("auth", "enable").output()).isEqualTo("Authentication Enabled\n");
     }
 
-    private Result run(String... words) {
-        return new Program(home)
-                .with("ETCDCTL_ENDPOINTS", etcd.server(0).authority())
-                .run(words);
+    private Program program() {
+        return new Program(home).withEndpoints(etcd.server(0).authority());
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.source.ImportFormats;
+import dev.quorate.testing.Tools;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ class HostListsTest {
     }
 
     private static List<String> ssh(Path config) throws Exception {
-        Process ssh = new ProcessBuilder("ssh", "-G", "-F", config.toString(), "etcd1")
+        Process ssh = new ProcessBuilder(Tools.require("ssh").toString(), "-G", "-F", config.toString(), "etcd1")
                 .redirectErrorStream(true)
                 .start();
         List<String> lines = new String(ssh.getInputStream().readAllBytes(), StandardCharsets.UTF_8)

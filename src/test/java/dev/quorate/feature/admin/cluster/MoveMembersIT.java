@@ -13,14 +13,13 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.testing.Interruptions;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.StartedCluster;
 import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,20 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 class MoveMembersIT {
 
     @TempDir
-    private static Path directory;
+    static Path directory;
 
+    @StartedCluster
     private static LocalCluster cluster;
-
-    @BeforeAll
-    static void start() {
-        cluster = LocalCluster.of(directory, 3);
-        cluster.up();
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
-    }
 
     @Test
     void membersGetOtherPortsAndTheirDataIsMoved() throws Exception {

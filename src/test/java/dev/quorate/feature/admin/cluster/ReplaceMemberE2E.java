@@ -109,7 +109,7 @@ class ReplaceMemberE2E {
             sed -i 's/^RestartSec=.*/RestartSec=600/' /etc/systemd/system/etcd.service
             systemctl daemon-reload
             systemctl kill --signal=KILL etcd
-            until systemctl show -p SubState etcd | grep -q auto-restart; do sleep 0.1; done
+            timeout 60 sh -c 'until systemctl show -p SubState etcd | grep -q auto-restart; do sleep 0.1; done'
             """);
         NodeSpec member = cluster().member("etcd2");
         var replacement = new ReplaceMember("member replace", member, member, OPTIONS, LocalCluster::save);

@@ -12,6 +12,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.StartedCluster;
 import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
@@ -21,8 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,20 +34,10 @@ class RestartMembersIT {
     private static final RestartRules SOAKING = new RestartRules(false, Duration.ofMillis(400));
 
     @TempDir
-    private static Path directory;
+    static Path directory;
 
+    @StartedCluster
     private static LocalCluster cluster;
-
-    @BeforeAll
-    static void start() {
-        cluster = LocalCluster.of(directory, 3);
-        cluster.up();
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
-    }
 
     @Test
     void restartsTheLeaderLastAndLosesNoAcknowledgedWrite() throws Exception {

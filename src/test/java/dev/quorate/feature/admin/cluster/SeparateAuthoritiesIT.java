@@ -50,7 +50,7 @@ class SeparateAuthoritiesIT {
                         spec.certificates().withPeerAuthority(Optional.of(CertificatesSpec.Authority.OF_PEERS))));
         cluster.up();
         pki = cluster.known().home().pki();
-        type("cluster up lab --yes; put kept value");
+        program().scriptSucceeds("cluster up lab --yes; put kept value");
     }
 
     @AfterAll
@@ -62,8 +62,10 @@ class SeparateAuthoritiesIT {
     @Order(1)
     void eachCaSignsOnlyItsOwn() throws Exception {
         assertSeparate();
-        assertThat(type("pki list; pki lint")).contains("peer-ca", "etcd1-peer", "etcd1-server");
-        assertThat(run("pki issue etcd1-peer").error()).anyMatch(line -> line.contains("a CA of their own"));
+        assertThat(program().scriptSucceeds("pki list; pki lint").output())
+                .contains("peer-ca", "etcd1-peer", "etcd1-server");
+        assertThat(program().runScript("pki issue etcd1-peer").error())
+                .anyMatch(line -> line.contains("a CA of their own"));
     }
 
     @Test
@@ -74,7 +76,8 @@ class SeparateAuthoritiesIT {
         try {
             Files.writeString(file, text.replaceFirst("  peer-authority:\n(    .*\n)*", ""));
 
-            assertThat(run("cluster up --yes").error()).anyMatch(line -> line.contains("cannot be added or removed"));
+            assertThat(program().runScript("cluster up --yes").error())
+                    .anyMatch(line -> line.contains("cannot be added or removed"));
         } finally {
             Files.writeString(file, text);
         }
@@ -92,7 +95,7 @@ class SeparateAuthoritiesIT {
                 "snapshot save HOME/saved.db; recover restore HOME/saved.db --yes",
             })
     void staySeparateAfter(String line) throws Exception {
-        type(line.replace("HOME", home.toString()));
+        program().scriptSucceeds(line.replace("HOME", home.toString()));
 
         assertSeparate();
     }
@@ -106,7 +109,7 @@ class SeparateAuthoritiesIT {
         cluster.changed(spec -> spec.withMembers(
                 Stream.concat(spec.members().stream(), Stream.of(added)).toList()));
 
-        type("cluster grow etcd4=" + added.address() + " --yes");
+        program().scriptSucceeds("cluster grow etcd4=" + added.address() + " --yes");
 
         assertSeparate();
     }
@@ -122,7 +125,7 @@ class SeparateAuthoritiesIT {
         }
         cluster.close();
 
-        type("recover certificates --yes");
+        program().scriptSucceeds("recover certificates --yes");
 
         assertSeparate();
     }
@@ -137,7 +140,7 @@ class SeparateAuthoritiesIT {
         }
         Files.delete(pki.resolve("ca.key"));
 
-        type("recover certificates --new-ca --yes");
+        program().scriptSucceeds("recover certificates --new-ca --yes");
 
         assertThat(pki.resolve("peer/ca.crt")).hasContent(ofPeers);
         assertThat(cluster.known().spec().members())
@@ -151,7 +154,7 @@ class SeparateAuthoritiesIT {
     void aRotationEndsTheTrustInTheFormerCa() throws Exception {
         Path old = home.resolve("old");
 
-        type("pki rotate-ca --soak 0s --yes");
+        program().scriptSucceeds("pki rotate-ca --soak 0s --yes");
 
         assertThat(reads(cluster.known().spec().members().getFirst(), pki.resolve("ca.crt"), old.resolve("client")))
                 .isFalse();
@@ -199,15 +202,7 @@ class SeparateAuthoritiesIT {
                 .contains("kept\nvalue");
     }
 
-    private static String type(String lines) {
-        Program.Result result = run(lines);
-        assertThat(result.status())
-                .as("%s%n%s%s", lines, result.output(), String.join("\n", result.error()))
-                .isZero();
-        return result.output();
-    }
-
-    private static Program.Result run(String lines) {
-        return new Program(home).findingEtcd().run("-c", lines);
+    private static Program program() {
+        return new Program(home).findingEtcd();
     }
 }

@@ -97,11 +97,9 @@ final class TestClusters {
                         .withPrograms(List.of("etcd")));
     }
 
-    /** {@code spec} with etcd of {@code version}; as it is where this machine has none of it. */
+    /** {@code spec} with etcd of {@code version}. The test is skipped if that version is not installed. */
     static ClusterSpec running(String version, ClusterSpec spec) {
-        if (!dev.quorate.testing.etcd.EtcdBinaries.has(version)) {
-            return spec;
-        }
+
         Path binaries = dev.quorate.testing.etcd.EtcdBinaries.etcd(version).getParent();
         return spec.withEtcd(spec.etcd()
                 .withSource(new EtcdSpec.Source.File(binaries))

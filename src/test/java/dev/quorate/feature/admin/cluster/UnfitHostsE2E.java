@@ -16,6 +16,7 @@ import dev.quorate.model.spec.ConfigurationSpec.Advertising;
 import dev.quorate.model.spec.ConfigurationSpec.By;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.SshSpec;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Files;
@@ -50,7 +51,9 @@ class UnfitHostsE2E {
     @Test
     void wrongKey() {
         Path key = home.resolve("stranger");
-        Shell.run(home, List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key.toString()));
+        Shell.run(
+                home,
+                List.of(Tools.require("ssh-keygen").toString(), "-q", "-t", "ed25519", "-N", "", "-f", key.toString()));
         first(member -> member.withSsh(TestClusters.ssh("root", key, hosts)));
 
         assertThat(refusal())
@@ -126,7 +129,12 @@ class UnfitHostsE2E {
     void takenPort() {
         hosts.run("etcd1", "systemd-run", "-q", "--unit=squatter", "/usr/sbin/sshd", "-D", "-p", "2379");
         try {
-            hosts.run("etcd1", "sh", "-c", "until ss -Hltn | grep -q :2379; do sleep 0.1; done");
+            hosts.run("etcd1", "sh", "-c", """
+                until ss -Hltn | grep -q :2379; do
+                    systemctl -q is-active squatter || { systemctl status --no-pager squatter; exit 1; }
+                    sleep 0.1
+                done
+                """);
 
             assertThat(refusal())
                     .matches(

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.quorate.testing.BuiltProgram;
+import dev.quorate.testing.LoggedProcess;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.TestHosts;
 import dev.quorate.testing.terminal.Key;
@@ -49,7 +51,7 @@ class HostsE2E {
         }
         Files.createDirectory(home.resolve(".ssh"));
         String key = home.resolve(".ssh/id_ed25519").toString();
-        Shell.run(home, List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key));
+        Shell.run(home, List.of(Tools.require("ssh-keygen").toString(), "-q", "-t", "ed25519", "-N", "", "-f", key));
     }
 
     @Test
@@ -139,6 +141,9 @@ class HostsE2E {
             terminal.await("Continue?");
             terminal.enter("yes");
             await("the command on the host")
+                    .failFast(() -> assertThat(terminal.running())
+                            .as(terminal.transcript())
+                            .isTrue())
                     .atMost(PATIENCE)
                     .until(() -> !sleepers().isEmpty());
             terminal.press(Key.CTRL_C);
@@ -194,18 +199,20 @@ class HostsE2E {
                 .redirectOutput(output.toFile())
                 .redirectError(notes.toFile())
                 .start();
+        var logs = new LoggedProcess(following, notes);
         try {
-            awaitText(output, hosts.address("etcd3") + " ");
+            awaitText(logs, output, hosts.address("etcd3") + " ");
             hosts.cut("etcd3");
             try {
-                awaitText(notes, "until it answers");
+                awaitText(logs, notes, "until it answers");
             } finally {
                 hosts.mend("etcd3");
             }
-            awaitText(notes, "following " + hosts.address("etcd3") + " again");
+            awaitText(logs, notes, "following " + hosts.address("etcd3") + " again");
             int reached = ticks(output, hosts.address("etcd1")).getLast();
             for (String name : List.of("etcd1", "etcd3")) {
-                await().atMost(PATIENCE)
+                logs.await("more ticks of " + name)
+                        .atMost(PATIENCE)
                         .until(
                                 () -> ticks(output, hosts.address(name)),
                                 ticks -> ticks.size() > 100 && ticks.getLast() > reached);
@@ -261,8 +268,10 @@ class HostsE2E {
                 .toList();
     }
 
-    private static void awaitText(Path file, String text) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(file).content().contains(text));
+    private static void awaitText(LoggedProcess writer, Path file, String text) {
+        writer.await(text)
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(file).content().contains(text));
     }
 
     private static String sleepers() {

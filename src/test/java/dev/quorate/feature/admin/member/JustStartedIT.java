@@ -3,12 +3,10 @@ package dev.quorate.feature.admin.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
-import dev.quorate.Program.Result;
 import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,20 +23,21 @@ class JustStartedIT {
 
     @Test
     void removesAMember() {
-        assertThat(run("member", "remove", etcd.server(2).name()).output()).contains("removed from cluster");
+        assertThat(program().run("member", "remove", etcd.server(2).name()).output())
+                .contains("removed from cluster");
     }
 
     @Test
     void addsAMember() {
         String url = "http://" + TestPorts.network() + "9:2380";
 
-        assertThat(run("member", "add", "new", "--learner", "--peer-urls", url).output())
+        assertThat(program()
+                        .run("member", "add", "new", "--learner", "--peer-urls", url)
+                        .output())
                 .contains("added to cluster");
     }
 
-    private Result run(String... words) {
-        return new Program(home)
-                .run(Stream.concat(etcd.etcdctlFlags().stream(), Stream.of(words))
-                        .toArray(String[]::new));
+    private Program program() {
+        return new Program(home).withLeadingOptions(etcd.etcdctlFlags());
     }
 }

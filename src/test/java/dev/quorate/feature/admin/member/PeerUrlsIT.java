@@ -60,8 +60,9 @@ class PeerUrlsIT {
 
         for (String line :
                 List.of("member update " + id, "member update etcd2", "member add new", "member add new --learner")) {
-            Result result = run(Stream.concat(Stream.of(line.split(" ")), Stream.of("--peer-urls=" + urls))
-                    .toArray(String[]::new));
+            Result result = program(etcd)
+                    .run(Stream.concat(Stream.of(line.split(" ")), Stream.of("--peer-urls=" + urls))
+                            .toArray(String[]::new));
 
             assertThat(result.status()).isEqualTo(128);
             assertThat(result.output()).isEmpty();
@@ -78,8 +79,8 @@ class PeerUrlsIT {
         String taken = etcd.server(0).peerUrl().replace("http:", "https:");
         List<Member> members = members();
 
-        Result updated = run("member", "update", "etcd2", "--peer-urls=" + taken);
-        Result added = run("member", "add", "new", "--learner", "--peer-urls=" + taken);
+        Result updated = program(etcd).run("member", "update", "etcd2", "--peer-urls=" + taken);
+        Result added = program(etcd).run("member", "add", "new", "--learner", "--peer-urls=" + taken);
 
         assertThat(updated.error().getFirst())
                 .isEqualTo("Error: " + taken + " is already the peer URL of etcd1; nothing was sent");
@@ -92,12 +93,12 @@ class PeerUrlsIT {
     void theUrlsOfALearnerChangeOnlyWhereItStaysOne(String version) {
         try (EtcdCluster one =
                 EtcdCluster.of(version).with("--strict-reconfig-check=false").start()) {
-            Result added = runAt(one, "member", "add", "new", "--learner", "--peer-urls=http://127.0.0.1:1");
+            Result added = program(one).run("member", "add", "new", "--learner", "--peer-urls=http://127.0.0.1:1");
             String id = added.output()
                     .substring(7, added.output().indexOf(" added"))
                     .strip();
 
-            Result updated = runAt(one, "member", "update", id, "--peer-urls=http://127.0.0.1:2");
+            Result updated = program(one).run("member", "update", id, "--peer-urls=http://127.0.0.1:2");
 
             boolean keeps = version.equals("3.6.16");
             assertThat(updated.status() == 0)
@@ -129,13 +130,7 @@ class PeerUrlsIT {
         }
     }
 
-    private Result run(String... words) {
-        return runAt(etcd, words);
-    }
-
-    private Result runAt(EtcdCluster cluster, String... words) {
-        return new Program(home)
-                .run(Stream.concat(cluster.etcdctlFlags().stream(), Stream.of(words))
-                        .toArray(String[]::new));
+    private Program program(EtcdCluster cluster) {
+        return new Program(home).withLeadingOptions(cluster.etcdctlFlags());
     }
 }

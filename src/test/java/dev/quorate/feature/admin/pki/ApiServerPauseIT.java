@@ -31,24 +31,22 @@ class ApiServerPauseIT {
     @ValueSource(
             strings = {"put /registry/pods/a/b c", "pki export apiserver-etcd-client --format kubeadm --to HOME/out"})
     void stopsAfterTheFirstStep(String sign) {
-        assertThat(run("sandbox up --members 1").status()).isZero();
-        assertThat(run(sign.replace("HOME", home.toString()) + " --context sandbox")
-                        .status())
-                .isZero();
+        program().commandSucceeds("sandbox up --members 1");
+        program().commandSucceeds(sign.replace("HOME", home.toString()) + " --context sandbox");
         Path next = home.resolve("clusters/sandbox/pki/next");
 
-        Program.Result stopped = run(ROTATE);
+        Program.Result stopped = program().runCommand(ROTATE);
 
         assertThat(stopped.status()).isOne();
         assertThat(stopped.error())
                 .anyMatch(line -> line.startsWith("Error: the rotation has stopped after step 1 of 3"));
         assertThat(next).exists();
-        assertThat(run("kube restart sandbox --yes").status()).isEqualTo(7);
-        assertThat(run(ROTATE).status()).isZero();
+        assertThat(program().runCommand("kube restart sandbox --yes").status()).isEqualTo(7);
+        program().commandSucceeds(ROTATE);
         assertThat(next).doesNotExist();
     }
 
-    private Program.Result run(String line) {
-        return new Program(home).findingEtcd().run(line.split(" "));
+    private Program program() {
+        return new Program(home).findingEtcd();
     }
 }

@@ -22,6 +22,7 @@ import dev.quorate.model.pki.StoreRenewals;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.StartedCluster;
 import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
@@ -31,8 +32,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,18 +46,8 @@ class CertificateInstallationIT {
     @TempDir
     private static Path directory;
 
+    @StartedCluster
     private static LocalCluster cluster;
-
-    @BeforeAll
-    static void start() {
-        cluster = LocalCluster.of(directory, 3);
-        cluster.up();
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
-    }
 
     @Test
     void renewedCertificatesAreShownWithoutARestart() throws Exception {

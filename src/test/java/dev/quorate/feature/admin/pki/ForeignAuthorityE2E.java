@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.BuiltProgram;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.TestHosts;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -118,20 +118,28 @@ class ForeignAuthorityE2E {
     void sshLogsInByTheConfigurationThatIsExported() throws Exception {
         Path file = export("ssh-config");
 
-        String name =
-                Shell.run(home, List.of("ssh", "-F", file.toString(), "-o", "BatchMode=yes", "etcd2", "uname", "-n"));
+        String name = Shell.run(
+                home,
+                List.of(
+                        Tools.require("ssh").toString(),
+                        "-F",
+                        file.toString(),
+                        "-o",
+                        "BatchMode=yes",
+                        "etcd2",
+                        "uname",
+                        "-n"));
 
         assertThat(name).isEqualTo("etcd2\n");
-        assertThat(Shell.run(home, List.of("ssh", "-G", "-F", file.toString(), "etcd2")))
+        assertThat(Shell.run(home, List.of(Tools.require("ssh").toString(), "-G", "-F", file.toString(), "etcd2")))
                 .contains("hostname " + hosts.address("etcd2") + "\n", "user root\n", "identityfile " + hosts.key());
     }
 
     @Test
     @Order(5)
     void ansibleReachesTheHostsByTheInventoryThatIsExported() throws Exception {
-        Assumptions.assumeTrue(
-                Stream.of(System.getenv("PATH").split(":")).anyMatch(each -> Files.exists(Path.of(each, "ansible"))),
-                "there is no Ansible here");
+        Tools.require("ansible");
+        Tools.require("ansible-inventory");
         Path inventory = Files.move(export("ansible"), home.resolve("inventory.yml"));
 
         BuiltProgram.Result result = quorate.script(

@@ -38,34 +38,37 @@ class SpaceIT {
     void leadsOutOfAFullDatabaseInOnePlan(String version) throws Exception {
         try (EtcdCluster etcd = EtcdCluster.of(version).with(QUOTA).start()) {
             fill(etcd);
-            assertThat(run(etcd, "status").output())
+            assertThat(program(etcd).run("status").output())
                     .contains(
                             " % full (",
                             " of 4.2 MB at etcd1)", "blocker: out of space: writes are refused", "next: space recover");
-            assertThat(run(etcd, "space").output())
+            assertThat(program(etcd).run("space").output())
                     .contains("writes are refused: run space recover", "  /k ", " in 1 key", " times");
 
-            Result shown = run(etcd, "space", "recover", "--dry-run");
+            Result shown = program(etcd).run("space", "recover", "--dry-run");
             assertThat(shown.output())
                     .contains("save snapshot", "compaction ", "defragment on etcd1", "raised by etcd1", "5 to do");
-            assertThat(run(etcd, "put", "a", "b").status()).isNotZero();
+            program(etcd).fails("put", "a", "b");
 
             String hash = PlanHashes.in(shown.output());
-            assertThat(run(etcd, "space", "recover", "--keep=2", "--yes", "--approve", hash)
+            assertThat(program(etcd)
+                            .run("space", "recover", "--keep=2", "--yes", "--approve", hash)
                             .error())
                     .anyMatch(line -> line.contains("not the approved one"));
-            assertThat(run(etcd, "defrag", "--approve", hash).error())
+            assertThat(program(etcd).run("defrag", "--approve", hash).error())
                     .anyMatch(line -> line.contains("no plan to approve without --rolling"));
-            assertThat(run(etcd, "del", "/k").output()).as("a new revision").isEqualTo("1\n");
+            assertThat(program(etcd).run("del", "/k").output())
+                    .as("a new revision")
+                    .isEqualTo("1\n");
 
-            Result recovered = run(etcd, "space", "recover", "--approve", hash);
+            Result recovered = program(etcd).run("space", "recover", "--approve", hash);
             assertThat(recovered.status()).as(recovered.error().toString()).isZero();
             assertThat(recovered.error().getLast())
                     .startsWith("old values took ")
                     .contains("auto-compaction-retention");
-            assertThat(run(etcd, "put", "a", "b").output()).isEqualTo("OK\n");
+            assertThat(program(etcd).run("put", "a", "b").output()).isEqualTo("OK\n");
             assertThat(snapshots()).hasSize(1);
-            assertThat(run(etcd, "space", "recover", "--yes").error())
+            assertThat(program(etcd).run("space", "recover", "--yes").error())
                     .containsExactly("nothing to recover: NOSPACE is not raised, and no database is nearly full");
         }
     }
@@ -75,29 +78,31 @@ class SpaceIT {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).with(QUOTA).start()) {
             fill(etcd);
 
-            String newest = run(etcd, "compaction").error().stream()
+            String newest = program(etcd).run("compaction").error().stream()
                     .filter(line -> line.contains("the newest is "))
                     .findFirst()
                     .orElseThrow()
                     .replaceFirst(".*the newest is (\\d+): compaction \\1 .*", "$1");
-            assertThat(run(etcd, "compaction", newest, "--physical").status()).isZero();
-            assertThat(run(etcd, "defrag", "--cluster", "--dry-run").error())
+            program(etcd).succeeds("compaction", newest, "--physical");
+            assertThat(program(etcd).run("defrag", "--cluster", "--dry-run").error())
                     .singleElement()
                     .asString()
                     .matches("http://127\\.0\\.0\\.1:\\d+ would be defragmented: \\d\\.\\d MB, of which .+ are free");
-            assertThat(run(etcd, "defrag", "--cluster").status()).isZero();
+            program(etcd).succeeds("defrag", "--cluster");
 
-            Result disarmed = run(etcd, "alarm", "disarm");
+            Result disarmed = program(etcd).run("alarm", "disarm");
             assertThat(disarmed.output()).matches("memberID:\\d+ alarm:NOSPACE \n");
             assertThat(disarmed.error())
                     .singleElement()
                     .asString()
                     .matches("disarmed NOSPACE of etcd1 \\([0-9a-f]+\\)");
-            assertThat(run(etcd, "alarm", "disarm").error()).containsExactly("no alarm was raised");
-            assertThat(run(etcd, "put", "a", "b").output()).isEqualTo("OK\n");
+            assertThat(program(etcd).run("alarm", "disarm").error()).containsExactly("no alarm was raised");
+            assertThat(program(etcd).run("put", "a", "b").output()).isEqualTo("OK\n");
 
             fillWithKeys(etcd);
-            assertThat(run(etcd, "space", "recover", "--yes", "--no-snapshot").error())
+            assertThat(program(etcd)
+                            .run("space", "recover", "--yes", "--no-snapshot")
+                            .error())
                     .last()
                     .asString()
                     .endsWith("it will soon be full again unless keys are deleted or quota-backend-bytes is raised on"
@@ -113,12 +118,12 @@ class SpaceIT {
             List<String> written = new ArrayList<>();
             try (SteadyWriter writer = SteadyWriter.impatient(etcd.settings(), "steady/1/")) {
                 fill(etcd);
-                Result recovered = run(etcd, "space", "recover", "--yes");
+                Result recovered = program(etcd).run("space", "recover", "--yes");
                 assertThat(recovered.status()).as(recovered.error().toString()).isZero();
                 written.addAll(writer.end());
             }
             try (SteadyWriter writer = SteadyWriter.impatient(etcd.settings(), "steady/2/")) {
-                Result defragmented = run(etcd, "defrag", "--when", "fragmented >= 0%", "--yes");
+                Result defragmented = program(etcd).run("defrag", "--when", "fragmented >= 0%", "--yes");
                 assertThat(defragmented.error())
                         .anyMatch(line -> line.startsWith("defrag --rolling: done, 3 steps made changes"));
                 written.addAll(writer.end());
@@ -160,7 +165,7 @@ class SpaceIT {
     private void fill(EtcdCluster etcd, IntFunction<String> key, int size) {
         String value = "x".repeat(size);
         for (int i = 0; i < 32_000_000 / size; i++) {
-            Result put = run(etcd, "put", key.apply(i), value);
+            Result put = program(etcd).run("put", key.apply(i), value);
             if (put.status() != 0) {
                 assertThat(put.error().getFirst()).contains("database space exceeded");
                 return;
@@ -169,10 +174,9 @@ class SpaceIT {
         throw new AssertionError("the quota was never reached");
     }
 
-    private Result run(EtcdCluster etcd, String... words) {
-        List<String> line = new ArrayList<>(List.of(words));
-        line.addAll(etcd.etcdctlFlags());
-        line.addAll(List.of("--dial-timeout=20s", "--command-timeout=60s"));
-        return new Program(home).run(line.toArray(String[]::new));
+    private Program program(EtcdCluster etcd) {
+        return new Program(home)
+                .withTrailingOptions(etcd.etcdctlFlags())
+                .withTrailingOptions(List.of("--dial-timeout=20s", "--command-timeout=60s"));
     }
 }

@@ -50,10 +50,10 @@ class WhatFillsIT {
 
     @BeforeEach
     void empty() {
-        run("del", "", "--prefix", "--yes");
+        program().run("del", "", "--prefix", "--yes");
         client.leases().list().ids().forEach(client.leases()::revoke);
         client.keys().compact(put("/app/limit", 1), true);
-        run("defrag");
+        program().run("defrag");
     }
 
     @ParameterizedTest
@@ -89,7 +89,7 @@ class WhatFillsIT {
     @Test
     void namesThePrefixWhoseDeletedKeysFillTheDatabase() {
         IntStream.range(0, 200).forEach(number -> put("/jobs/" + number, 8_000));
-        run("del", "/jobs/", "--prefix", "--yes");
+        program().run("del", "/jobs/", "--prefix", "--yes");
 
         awaitSpace("old revisions and deleted keys take about [\\d.]+ MB, most likely of /jobs/");
     }
@@ -105,16 +105,16 @@ class WhatFillsIT {
             }
         }
 
-        assertThat(run("space").output())
+        assertThat(program().run("space").output())
                 .contains("leases take about 108 kB")
                 .containsPattern("/locks/ .* in 20 keys, leased");
     }
 
     @Test
     void onlyATerminalGetsAnotherHeadingForWhatDefragFrees() {
-        assertThat(atTerminal("space").output()).contains("FREED BY DEFRAG");
-        assertThat(atTerminal("-c", "space | select free").status()).isZero();
-        assertThat(run("space", "-w", "csv").output()).containsIgnoringCase(",free,");
+        assertThat(program().atTerminal().run("space").output()).contains("FREED BY DEFRAG");
+        program().atTerminal().succeeds("-c", "space | select free");
+        assertThat(program().run("space", "-w", "csv").output()).containsIgnoringCase(",free,");
     }
 
     @Test
@@ -122,30 +122,37 @@ class WhatFillsIT {
         put("/app/db/host", 8);
         put("/app/db/port", 8);
 
-        assertThat(atTerminal("ls", "/app/").output().lines())
+        assertThat(program().atTerminal().run("ls", "/app/").output().lines())
                 .containsExactly("    40 B  /app/db/  (2 keys)", "    11 B  /app/limit");
-        assertThat(atTerminal("ls").output().lines()).containsExactly("    51 B  /app/  (3 keys)");
-        assertThat(run("ls", "/app/").output()).isEqualTo("/app/db/host\n\n/app/db/port\n\n/app/limit\n\n");
-        assertThat(atTerminal("ls", "/app/", "--limit", "1").output()).startsWith("/app/db/host\n");
-        assertThat(atTerminal("tree", "/app/", "--list", "--lines", "1").output())
+        assertThat(program().atTerminal().run("ls").output().lines()).containsExactly("    51 B  /app/  (3 keys)");
+        assertThat(program().run("ls", "/app/").output()).isEqualTo("/app/db/host\n\n/app/db/port\n\n/app/limit\n\n");
+        assertThat(program().atTerminal().run("ls", "/app/", "--limit", "1").output())
+                .startsWith("/app/db/host\n");
+        assertThat(program()
+                        .atTerminal()
+                        .run("tree", "/app/", "--list", "--lines", "1")
+                        .output())
                 .contains("in 1 key more");
     }
 
     @Test
     void getPointsToThePrefixOnlyAtATerminalAndOnlyIfKeysLieBelow() {
-        assertThat(atTerminal("get", "/app/").error())
+        assertThat(program().atTerminal().run("get", "/app/").error())
                 .containsExactly("no key /app/, but 1 key lies below it: get /app/ --prefix");
-        assertThat(atTerminal("get", "/app").error()).singleElement().asString().endsWith("get /app/ --prefix");
-        assertThat(atTerminal("get", "/ap").error()).isEmpty();
-        assertThat(run("get", "/app/").error()).isEmpty();
+        assertThat(program().atTerminal().run("get", "/app").error())
+                .singleElement()
+                .asString()
+                .endsWith("get /app/ --prefix");
+        assertThat(program().atTerminal().run("get", "/ap").error()).isEmpty();
+        assertThat(program().run("get", "/app/").error()).isEmpty();
     }
 
     @Test
     void statusRatesAKnownBugAsDoctorDoes() {
-        assertThat(atTerminal("status").output())
+        assertThat(program().atTerminal().run("status").output())
                 .contains("warning: known bug of etcd")
                 .doesNotContain("critical");
-        assertThat(run("status", "-w", "json").output()).contains("critical");
+        assertThat(program().run("status", "-w", "json").output()).contains("critical");
     }
 
     @ParameterizedTest
@@ -163,8 +170,12 @@ class WhatFillsIT {
                 "get /app/limit"
             })
     void tabKnowsTheColumnsOfCommonTables(String line) {
-        String headings =
-                run((line + " -w csv").split(" ")).output().lines().findFirst().orElseThrow();
+        String headings = program()
+                .run((line + " -w csv").split(" "))
+                .output()
+                .lines()
+                .findFirst()
+                .orElseThrow();
 
         assertThat(Catalogs.proposals(home, etcd.settings(), KvFeature::new, line + " | select "))
                 .containsExactlyInAnyOrderElementsOf(
@@ -174,11 +185,12 @@ class WhatFillsIT {
     /** etcd reports the size in use only after its next commit. */
     private void awaitSpace(String line) {
         await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(run("space").output()).containsPattern(line + "\n"));
+                .untilAsserted(() -> assertThat(program().run("space").output()).containsPattern(line + "\n"));
     }
 
     private String firstGroup() {
-        return run("space")
+        return program()
+                .run("space")
                 .output()
                 .lines()
                 .filter(line -> line.startsWith("  "))
@@ -194,18 +206,9 @@ class WhatFillsIT {
                 .revision();
     }
 
-    private Program.Result atTerminal(String... words) {
-        return program().atTerminal().run(words);
-    }
-
-    private Program.Result run(String... words) {
-        return program().run(words);
-    }
-
     private Program program() {
         return new Program(home)
-                .with("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().authority())
-                .with("ETCDCTL_DIAL_TIMEOUT", "20s")
-                .with("ETCDCTL_COMMAND_TIMEOUT", "60s");
+                .withEndpoints(etcd.endpoints().getFirst().authority())
+                .withTimeouts("20s", "60s");
     }
 }

@@ -47,18 +47,18 @@ class KubeIT {
     void countsByResourceUnderTheNamesOfKubectl() {
         KeyValue pod = KubeSamples.of("pods/shop/web");
 
-        assertThat(run("kube ls -w json").output())
+        assertThat(program().runCommand("kube ls -w json").output())
                 .contains(
                         "{\"resource\":\"pods\",\"objects\":1,\"size\":"
                                 + (pod.key().length() + pod.value().length()),
                         "\"nodes\"",
                         "\"services\"");
-        assertThat(run("kube ls -n shop").output())
+        assertThat(program().runCommand("kube ls -n shop").output())
                 .containsPattern("widgets.example.com, 1, .*, custom")
                 .containsPattern("limitranges, .*1 encrypted")
                 .doesNotContain("nodes");
-        assertThat(run("kube ls po").output()).startsWith("shop, web, v1 Pod, ");
-        assertThat(run("kube ls pods -n sho").output()).isEmpty();
+        assertThat(program().runCommand("kube ls po").output()).startsWith("shop, web, v1 Pod, ");
+        assertThat(program().runCommand("kube ls pods -n sho").output()).isEmpty();
     }
 
     @ParameterizedTest
@@ -74,27 +74,33 @@ class KubeIT {
         "crd/widgets.example.com, CustomResourceDefinition"
     })
     void findsAnObjectByTheNamesThatKubectlTakes(String object, String kind) {
-        assertThat(run("kube get -n shop " + object).output()).contains("\nkind: " + kind + "\n");
+        assertThat(program().runCommand("kube get -n shop " + object).output()).contains("\nkind: " + kind + "\n");
     }
 
     @Test
     void saysWhyThereIsNoObject() {
-        assertThat(run("kube get pods/web").error())
+        assertThat(program().runCommand("kube get pods/web").error())
                 .containsExactly("Error: pods/web not found", "Hint: it is in another namespace: use -n shop");
-        assertThat(run("kube ls pdos").error()).contains("Hint: did you mean pods?");
-        assertThat(run("kube ls --etcd-prefix /other").status()).isEqualTo(7);
-        assertThat(run("kube get pods").status()).isEqualTo(128);
-        assertThat(run("kube get limitranges/limits -n shop").error().getFirst())
+        assertThat(program().runCommand("kube ls pdos").error()).contains("Hint: did you mean pods?");
+        assertThat(program().runCommand("kube ls --etcd-prefix /other").status())
+                .isEqualTo(7);
+        assertThat(program().runCommand("kube get pods").status()).isEqualTo(128);
+        assertThat(program()
+                        .runCommand("kube get limitranges/limits -n shop")
+                        .error()
+                        .getFirst())
                 .endsWith("encrypted by aescbc with key1");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-o json", "-w json", "-w yaml", "-w table", "-w fields"})
     void showsASecretOnlyIfAsked(String format) {
-        assertThat(run("kube get secret/db -n shop " + format).output())
+        assertThat(program().runCommand("kube get secret/db -n shop " + format).output())
                 .contains("***")
                 .doesNotContain("hunter2", "aHVudGVyMg");
-        assertThat(run("kube get secret/db -n shop --show-secrets " + format).output())
+        assertThat(program()
+                        .runCommand("kube get secret/db -n shop --show-secrets " + format)
+                        .output())
                 .contains("aHVudGVyMg==");
     }
 
@@ -117,9 +123,9 @@ class KubeIT {
 
     @Test
     void findsAMasterLeaseThatNeverExpires() {
-        run("put /registry/masterleases/192.0.2.11 x --ttl 100");
+        program().runCommand("put /registry/masterleases/192.0.2.11 x --ttl 100");
 
-        Program.Result found = run("kube masterleases");
+        Program.Result found = program().runCommand("kube masterleases");
 
         assertThat(found.output()).matches("192.0.2.10, , stale: no lease, never expires\n192.0.2.11, \\d+s, live\n");
         assertThat(found.error().getLast()).endsWith(": del /registry/masterleases/192.0.2.10");
@@ -143,10 +149,6 @@ class KubeIT {
 
     private List<String> proposals(String line) {
         return Catalogs.proposals(home, etcd.settings(), KubeFeature::new, line);
-    }
-
-    private Program.Result run(String line) {
-        return program().run(line.strip().split(" "));
     }
 
     private Program program() {

@@ -60,11 +60,11 @@ class KubeRestoreIT {
     @Test
     void restoresADeletedNamespaceAndTouchesNothingElse() {
         String before = stored("/registry/");
-        run("put /registry/events/shop/pulled x --ttl 600");
+        program().runCommand("put /registry/events/shop/pulled x --ttl 600");
         deleteShop();
         long later = put("namespaces/zoo", object("Namespace", "zoo", ""));
 
-        Program.Result restored = run("kube restore --namespace shop --yes");
+        Program.Result restored = program().runCommand("kube restore --namespace shop --yes");
 
         assertThat(restored.output())
                 .contains("widgets.example.com/blue", "encrypted by aescbc")
@@ -82,13 +82,14 @@ class KubeRestoreIT {
         deleteShop();
         String deleted = stored("/registry/");
 
-        assertThat(run("kube restore -n shop --dry-run").output()).contains("secrets/db, create");
-        assertThat(run("kube restore -n shop").status()).isNotZero();
+        assertThat(program().runCommand("kube restore -n shop --dry-run").output())
+                .contains("secrets/db, create");
+        program().commandFails("kube restore -n shop");
         assertThat(stored("/registry/")).isEqualTo(deleted);
 
-        assertThat(run("kube restore ns/shop --yes").status()).isZero();
-        assertThat(run("kube restore -n shop --yes").output()).isEqualTo("0 objects restored\n");
-        assertThat(run("kv revert --last --yes").status()).isZero();
+        program().commandSucceeds("kube restore ns/shop --yes");
+        assertThat(program().runCommand("kube restore -n shop --yes").output()).isEqualTo("0 objects restored\n");
+        program().commandSucceeds("kv revert --last --yes");
         assertThat(stored("/registry/")).isEqualTo(deleted);
     }
 
@@ -99,9 +100,12 @@ class KubeRestoreIT {
         put("configmaps/shop/later", object("ConfigMap", "later", ""));
         delete("secrets/shop/db");
 
-        assertThat(run("kube restore -n shop --yes --rev " + before).output()).endsWith("\n1 object restored\n");
+        assertThat(program()
+                        .runCommand("kube restore -n shop --yes --rev " + before)
+                        .output())
+                .endsWith("\n1 object restored\n");
         assertThat(stored("/registry/configmaps/shop/a")).contains("new");
-        run("kube restore -n shop --yes --overwrite --rev " + before);
+        program().runCommand("kube restore -n shop --yes --overwrite --rev " + before);
 
         assertThat(stored("/registry/configmaps/shop/"))
                 .contains("old", "later")
@@ -113,9 +117,12 @@ class KubeRestoreIT {
         long marked = put("namespaces/shop", object("Namespace", "shop", TERMINATING));
         delete("pods/shop/web");
 
-        assertThat(run("kube restore -n shop --yes --rev " + marked).error().getFirst())
+        assertThat(program()
+                        .runCommand("kube restore -n shop --yes --rev " + marked)
+                        .error()
+                        .getFirst())
                 .endsWith("is being deleted with --rev " + marked);
-        assertThat(run("kube restore -n shop --yes").output()).endsWith("\n2 objects restored\n");
+        assertThat(program().runCommand("kube restore -n shop --yes").output()).endsWith("\n2 objects restored\n");
         assertThat(stored("/registry/namespaces/shop")).doesNotContain("deletionTimestamp");
     }
 
@@ -125,14 +132,17 @@ class KubeRestoreIT {
         long deleted = delete("secrets/shop/db");
         delete("pods/shop/web");
 
-        assertThat(run("kube get secret/db -n shop").error())
+        assertThat(program().runCommand("kube get secret/db -n shop").error())
                 .containsExactly(
                         "Error: secret/db not found: it was deleted",
                         "Hint: add --rev %d to see it; kube restore secret/db -n shop restores it"
                                 .formatted(deleted - 1));
-        assertThat(run("kube get secret/db -n shop --rev " + (deleted - 1)).output())
+        assertThat(program()
+                        .runCommand("kube get secret/db -n shop --rev " + (deleted - 1))
+                        .output())
                 .contains("kind: Secret");
-        assertThat(run("kube restore secret/db -n shop --yes").output()).endsWith("\n1 object restored\n");
+        assertThat(program().runCommand("kube restore secret/db -n shop --yes").output())
+                .endsWith("\n1 object restored\n");
         assertThat(stored("/registry/secrets/")).isEqualTo(before);
         assertThat(stored("/registry/pods/")).isEmpty();
     }
@@ -140,7 +150,7 @@ class KubeRestoreIT {
     @Test
     void afterACompactionNamesTheSnapshotsThatHaveIt() {
         String before = stored("/registry/");
-        run("connect " + etcd.endpoints().getFirst().text() + " --save prod");
+        program().runCommand("connect " + etcd.endpoints().getFirst().text() + " --save prod");
         Program prod = new Program(home);
         Path folder = home.resolve("clusters/prod/snapshots");
         assertThat(prod.run("snapshot", "save", "--context", "prod").status()).isZero();
@@ -164,7 +174,7 @@ class KubeRestoreIT {
     @Test
     void restoresTheObjectsOfATime() {
         String before = stored("/registry/");
-        run("connect " + etcd.endpoints().getFirst().text() + " --save prod");
+        program().runCommand("connect " + etcd.endpoints().getFirst().text() + " --save prod");
         Program prod = new Program(home);
         prod.run("snapshot", "save", "--context", "prod");
         Instant time = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
@@ -185,7 +195,7 @@ class KubeRestoreIT {
         IntStream.range(0, 120).forEach(i -> put("configmaps/shop/c" + i, object("ConfigMap", "c" + i, owned)));
         deleteShop();
 
-        run("kube restore -n shop --yes");
+        program().runCommand("kube restore -n shop --yes");
 
         assertThat(List.of("namespaces/shop", "statefulsets/shop/owner", "configmaps/shop/c0", "configmaps/shop/c99"))
                 .map(path -> get(path).modRevision())
@@ -194,7 +204,10 @@ class KubeRestoreIT {
                 .isGreaterThan(get("namespaces/shop").modRevision());
         delete("statefulsets/shop/owner");
         delete("configmaps/shop/c1");
-        assertThat(run("kube restore cm/c1 -n shop --dry-run").error().getFirst())
+        assertThat(program()
+                        .runCommand("kube restore cm/c1 -n shop --dry-run")
+                        .error()
+                        .getFirst())
                 .contains("its owner is gone", "kube restore StatefulSet/owner -n shop --rev");
     }
 
@@ -208,7 +221,7 @@ class KubeRestoreIT {
                         Bytes.of("/registry/services/specs/other/web"),
                         KubeSamples.of("services/specs/shop/web").value()));
 
-        assertThat(String.join("\n", run("kube restore -n shop --dry-run").error()))
+        assertThat(program().runCommand("kube restore -n shop --dry-run").errorText())
                 .contains(
                         "kube restore crd/widgets.example.com --rev",
                         "these limitranges are encrypted by aescbc with key1, and no others are",
@@ -217,22 +230,29 @@ class KubeRestoreIT {
 
     @Test
     void refusesWhatItCannotRestore() {
-        run("put /registry/events/shop/pulled x --ttl 600");
+        program().runCommand("put /registry/events/shop/pulled x --ttl 600");
         long before = put("configmaps/shop/a", object("ConfigMap", "a", ""));
-        assertThat(run("kube restore -n shop").error().getFirst()).endsWith("exists, and was not deleted recently");
+        assertThat(program().runCommand("kube restore -n shop").error().getFirst())
+                .endsWith("exists, and was not deleted recently");
         deleteShop();
         String deleted = stored("/registry/");
 
-        assertThat(run("kube restore events/pulled -n shop --yes").error().getFirst())
+        assertThat(program()
+                        .runCommand("kube restore events/pulled -n shop --yes")
+                        .error()
+                        .getFirst())
                 .contains("had a lease");
-        assertThat(run("kube restore cm/a -n shop --yes --rev " + before)
+        assertThat(program()
+                        .runCommand("kube restore cm/a -n shop --yes --rev " + before)
                         .error()
                         .getLast())
                 .contains("kube restore --namespace shop --rev " + before);
         assertThat(List.of("", " -n shop --rev 0", " -n shop --rev 2 --at 10:00", " -n a/b", " pods"))
-                .allSatisfy(words ->
-                        assertThat(run("kube restore --yes" + words).status()).isEqualTo(128));
-        assertThat(run("kube restore -n sho --yes").status()).isEqualTo(7);
+                .allSatisfy(words -> assertThat(program()
+                                .runCommand("kube restore --yes" + words)
+                                .status())
+                        .isEqualTo(128));
+        assertThat(program().runCommand("kube restore -n sho --yes").status()).isEqualTo(7);
         assertThat(stored("/registry/")).isEqualTo(deleted);
     }
 
@@ -281,9 +301,7 @@ class KubeRestoreIT {
                 List.of(etcdctl, "--endpoints", etcd.endpoints().getFirst().text(), "get", "--prefix", prefix));
     }
 
-    private Program.Result run(String line) {
-        return new Program(home)
-                .with("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text())
-                .run(line.split(" "));
+    private Program program() {
+        return new Program(home).withEndpoints(etcd.endpoints().getFirst().text());
     }
 }

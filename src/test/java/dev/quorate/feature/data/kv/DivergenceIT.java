@@ -7,8 +7,6 @@ import dev.quorate.Program.Result;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,33 +21,35 @@ class DivergenceIT {
     @Test
     void isRefusedOnMembersBeforeTheFixUnlessItIsMeant() {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
-            Result refused = run(etcd, RISKY, "txn");
+            Result refused = program(etcd).runWith(RISKY, "txn");
 
             assertThat(refused.status()).isEqualTo(3);
             assertThat(refused.output()).isEmpty();
             assertThat(refused.error().getFirst()).contains("members of etcd 3.5.30 come to differ", "etcd#18667");
-            assertThat(run(etcd, "", "get", "a").output()).isEmpty();
-            assertThat(run(etcd, RISKY, "txn", "--yes").output()).startsWith("SUCCESS");
-            assertThat(run(etcd, "\nget a --rev=1\n\nput a b\n\n", "txn").status())
+            assertThat(program(etcd).runWith("", "get", "a").output()).isEmpty();
+            assertThat(program(etcd).runWith(RISKY, "txn", "--yes").output()).startsWith("SUCCESS");
+            assertThat(program(etcd)
+                            .runWith("\nget a --rev=1\n\nput a b\n\n", "txn")
+                            .status())
                     .isZero();
 
-            Result versions = run(etcd, "", "version", "--cluster");
+            Result versions = program(etcd).runWith("", "version", "--cluster");
             assertThat(versions.output()).startsWith("etcd1, 3.5.30\ncritical: a txn with a write");
-            assertThat(run(etcd, "", "status").output()).contains("etcd 3.5.30, critical: a txn with a write");
+            assertThat(program(etcd).runWith("", "status").output())
+                    .contains("etcd 3.5.30, critical: a txn with a write");
         }
     }
 
     @Test
     void isSentToMembersThatHaveTheFix() {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_7).start()) {
-            assertThat(run(etcd, RISKY, "txn").output()).startsWith("SUCCESS");
-            assertThat(run(etcd, "", "version", "--cluster").output()).isEqualTo("etcd1, 3.7.3\n");
+            assertThat(program(etcd).runWith(RISKY, "txn").output()).startsWith("SUCCESS");
+            assertThat(program(etcd).runWith("", "version", "--cluster").output())
+                    .isEqualTo("etcd1, 3.7.3\n");
         }
     }
 
-    private Result run(EtcdCluster etcd, String input, String... words) {
-        List<String> line = new ArrayList<>(List.of(words));
-        line.addAll(etcd.etcdctlFlags());
-        return new Program(home).runWith(input, line.toArray(String[]::new));
+    private Program program(EtcdCluster etcd) {
+        return new Program(home).withTrailingOptions(etcd.etcdctlFlags());
     }
 }

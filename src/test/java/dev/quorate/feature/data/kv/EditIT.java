@@ -13,8 +13,6 @@ import dev.quorate.testing.etcd.EtcdCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -38,10 +36,8 @@ class EditIT {
         etcd.close();
     }
 
-    private Result run(String editor, String... words) {
-        List<String> line = new ArrayList<>(List.of(words));
-        line.addAll(etcd.etcdctlFlags());
-        return new Program(home).with("EDITOR", editor).run(line.toArray(String[]::new));
+    private Program program(String editor) {
+        return new Program(home).with("EDITOR", editor).withTrailingOptions(etcd.etcdctlFlags());
     }
 
     private static void put(EtcdClient client, String key, String value) {
@@ -49,18 +45,17 @@ class EditIT {
     }
 
     private String value(String key) {
-        return run("", "get", key, "--print-value-only").output();
+        return program("").run("get", key, "--print-value-only").output();
     }
 
     @Test
     void writesWhatTheEditorChangedAndCanUndoIt() throws Exception {
         Path seen = home.resolve("seen");
-        run("", "put", "/edit/app.yaml", "limit: 1");
+        program("").run("put", "/edit/app.yaml", "limit: 1");
 
-        Result edited = run(
-                "f() { stat -c '%a %n' \"$1\" > " + seen + "; sed -i 's/1/2/' \"$1\"; echo >> \"$1\"; }; f",
-                "edit",
-                "/edit/app.yaml");
+        Result edited = program(
+                        "f() { stat -c '%a %n' \"$1\" > " + seen + "; sed -i 's/1/2/' \"$1\"; echo >> \"$1\"; }; f")
+                .run("edit", "/edit/app.yaml");
 
         assertThat(edited.error()).containsExactly("wrote /edit/app.yaml");
         assertThat(value("/edit/app.yaml")).isEqualTo("limit: 2\n");
@@ -69,30 +64,34 @@ class EditIT {
         assertThat(file[1]).endsWith("value.yaml");
         assertThat(Path.of(file[1]).getParent()).doesNotExist();
 
-        run("", "kv", "revert", "--last", "--yes");
+        program("").run("kv", "revert", "--last", "--yes");
         assertThat(value("/edit/app.yaml")).isEqualTo("limit: 1\n");
     }
 
     @Test
     void writesNothingIfTheValueIsUnchangedOrTheEditorFails() {
-        run("", "put", "/edit/same", "1");
+        program("").run("put", "/edit/same", "1");
 
-        assertThat(run("true", "edit", "/edit/same").error()).containsExactly("unchanged, nothing was written");
-        assertThat(run("false", "edit", "/edit/same").error().getFirst()).contains("the editor \"false\" failed");
-        assertThat(run("sed -i s/1/2/", "edit", "/edit/same", "--dry-run").error())
+        assertThat(program("true").run("edit", "/edit/same").error()).containsExactly("unchanged, nothing was written");
+        assertThat(program("false").run("edit", "/edit/same").error().getFirst())
+                .contains("the editor \"false\" failed");
+        assertThat(program("sed -i s/1/2/")
+                        .run("edit", "/edit/same", "--dry-run")
+                        .error())
                 .containsExactly("dry run: edit was not run");
-        assertThat(run("", "get", "/edit/same", "-w", "fields").output()).contains("\"Version\" : 1");
+        assertThat(program("").run("get", "/edit/same", "-w", "fields").output())
+                .contains("\"Version\" : 1");
     }
 
     @Test
     void keepsTheTextIfSomebodyElseChangedTheKey() throws Exception {
-        run("", "put", "/edit/shared", "1");
+        program("").run("put", "/edit/shared", "1");
         String other = "%s --endpoints=%s put /edit/shared theirs >&2; sed -i s/1/mine/"
                 .formatted(
                         EtcdBinaries.etcdctl(EtcdBinaries.V3_5),
                         etcd.endpoints().getFirst().text());
 
-        Result edited = run(other, "edit", "/edit/shared");
+        Result edited = program(other).run("edit", "/edit/shared");
 
         assertThat(edited.status()).isNotZero();
         assertThat(edited.error().getFirst()).contains("was changed by somebody else meanwhile; nothing was written");
@@ -107,9 +106,9 @@ class EditIT {
 
     @Test
     void keepsTheTextIfTheEditorFailsAfterItWasSaved() throws Exception {
-        run("", "put", "/edit/crash", "1");
+        program("").run("put", "/edit/crash", "1");
 
-        Result edited = run("f() { printf mine > \"$1\"; false; }; f", "edit", "/edit/crash");
+        Result edited = program("f() { printf mine > \"$1\"; false; }; f").run("edit", "/edit/crash");
 
         assertThat(value("/edit/crash")).isEqualTo("1\n");
         Path kept = Path.of(edited.error().getLast().replaceAll(".*your text is in (.*); edit.*", "$1"));
@@ -120,12 +119,15 @@ class EditIT {
 
     @Test
     void createsAKeyAndRefusesBinaryValues() {
-        assertThat(run("f() { printf new > \"$1\"; }; f", "edit", "/edit/new").status())
+        assertThat(program("f() { printf new > \"$1\"; }; f")
+                        .run("edit", "/edit/new")
+                        .status())
                 .isZero();
         assertThat(value("/edit/new")).isEqualTo("new\n");
 
-        run("", "put", "/edit/binary", "a\u0001b");
-        assertThat(run("true", "edit", "/edit/binary").error().getFirst()).contains("is not text");
+        program("").run("put", "/edit/binary", "a\u0001b");
+        assertThat(program("true").run("edit", "/edit/binary").error().getFirst())
+                .contains("is not text");
     }
 
     @Test
@@ -139,12 +141,12 @@ class EditIT {
             put(client, "/tree/events/", "");
         }
 
-        String all = run("", "tree", "/tree/").output();
+        String all = program("").run("tree", "/tree/").output();
         assertThat(all.lines().map(line -> line.replaceAll(", [^,]* k?B$", "")))
                 .containsExactly("/tree/, 42", "  events/, 21", "  one, 1", "  pods/, 20", "    a/, 20");
-        assertThat(run("", "tree", "/tree/", "--depth", "1").output())
+        assertThat(program("").run("tree", "/tree/", "--depth", "1").output())
                 .contains("pods/")
                 .doesNotContain("a/");
-        assertThat(run("", "tree", "/none").output()).startsWith("/none, 0");
+        assertThat(program("").run("tree", "/none").output()).startsWith("/none, 0");
     }
 }

@@ -11,9 +11,7 @@ import dev.quorate.testing.etcd.EtcdCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -41,33 +39,35 @@ class KeyHistoryIT {
 
     @Test
     void undoesTheLastWriteAndTakesThatBackToo() {
-        run("put", "/undo/a", "1");
-        run("put", "/undo/b", "2");
-        run("del", "/undo/", "--prefix");
+        program(home).run("put", "/undo/a", "1");
+        program(home).run("put", "/undo/b", "2");
+        program(home).run("del", "/undo/", "--prefix");
 
-        Result undone = run("kv", "revert", "--last", "--yes");
+        Result undone = program(home).run("kv", "revert", "--last", "--yes");
 
         assertThat(undone.error()).containsExactly("+ /undo/a = 1", "+ /undo/b = 2");
         assertThat(undone.output()).isEqualTo("2 keys changed\n");
         assertThat(values("/undo/")).isEqualTo("1\n2\n");
-        assertThat(run("kv", "revert", "--last", "--yes").output()).isEqualTo("2 keys changed\n");
+        assertThat(program(home).run("kv", "revert", "--last", "--yes").output())
+                .isEqualTo("2 keys changed\n");
         assertThat(values("/undo/")).isEmpty();
     }
 
     @Test
     void undoesATransactionWithDeletionsThatOverlap() {
-        run("put", "/txn/a", "1");
-        run("put", "/txn/b/c", "2");
-        run("put", "/txn/b/d", "3");
-        run(
-                "txn",
-                "--then=put /txn/a changed",
-                "--then=del /txn/b/ --prefix",
-                "--then=del /txn/b/c /txn/c --range",
-                "--then=del /none",
-                "--yes");
+        program(home).run("put", "/txn/a", "1");
+        program(home).run("put", "/txn/b/c", "2");
+        program(home).run("put", "/txn/b/d", "3");
+        program(home)
+                .run(
+                        "txn",
+                        "--then=put /txn/a changed",
+                        "--then=del /txn/b/ --prefix",
+                        "--then=del /txn/b/c /txn/c --range",
+                        "--then=del /none",
+                        "--yes");
 
-        Result undone = run("kv", "revert", "--last", "--yes");
+        Result undone = program(home).run("kv", "revert", "--last", "--yes");
 
         assertThat(undone.output()).isEqualTo("3 keys changed\n");
         assertThat(values("/txn/")).isEqualTo("1\n2\n3\n");
@@ -76,12 +76,12 @@ class KeyHistoryIT {
     @Test
     void leavesAloneWhatSomebodyElseChangedSince() {
         for (int each = 100; each < 350; each++) {
-            run("put", "/shared/" + each, "mine");
+            program(home).run("put", "/shared/" + each, "mine");
         }
-        run("del", "/shared/", "--prefix");
-        other("put", "/shared/123", "theirs");
+        program(home).run("del", "/shared/", "--prefix");
+        other().succeeds("put", "/shared/123", "theirs");
 
-        Result undone = run("kv", "revert", "--last", "--yes");
+        Result undone = program(home).run("kv", "revert", "--last", "--yes");
 
         assertThat(undone.output()).isEqualTo("249 keys changed\n");
         assertThat(undone.status()).isEqualTo(1);
@@ -95,32 +95,35 @@ class KeyHistoryIT {
     void goesBackToARevisionWithKeysAndValuesThatAreNoText() {
         String key = RawText.of(new byte[] {'/', 'b', 'y', 't', 'e', 's', '/', (byte) 0xff, 0});
         String value = RawText.of(new byte[] {0, 1, (byte) 0xfe});
-        long revision = revisionOf(run("put", key, value, "-w", "json"));
-        run("put", key, "text");
-        run("put", "/bytes/new", "later");
+        long revision = revisionOf(program(home).run("put", key, value, "-w", "json"));
+        program(home).run("put", key, "text");
+        program(home).run("put", "/bytes/new", "later");
         String rev = "--rev=" + revision;
 
-        Result dry = run("kv", "revert", "/bytes/", "--prefix", rev, "--dry-run");
-        Result unasked = run("kv", "revert", "/bytes/", "--prefix", rev);
-        Result diff = run("kv", "diff", rev, "/bytes/");
-        Result done = run("kv", "revert", "/bytes/", "--prefix", rev, "--yes");
+        Result dry = program(home).run("kv", "revert", "/bytes/", "--prefix", rev, "--dry-run");
+        Result unasked = program(home).run("kv", "revert", "/bytes/", "--prefix", rev);
+        Result diff = program(home).run("kv", "diff", rev, "/bytes/");
+        Result done = program(home).run("kv", "revert", "/bytes/", "--prefix", rev, "--yes");
 
         assertThat(dry.error()).last().isEqualTo("1 key would be written, 1 deleted");
         assertThat(unasked.status()).isEqualTo(3);
         assertThat(diff.output()).hasLineCount(3).startsWith("+ /bytes/new = later\n");
         assertThat(done.output()).isEqualTo("2 keys changed\n");
-        assertThat(run("kv", "diff", rev, "/bytes/").output()).isEmpty();
+        assertThat(program(home).run("kv", "diff", rev, "/bytes/").output()).isEmpty();
     }
 
     @Test
     void comparesTwoRevisionsThatFollowOneFlag() {
-        String first = Long.toString(revisionOf(run("put", "/pair/a", "1", "-w", "json")));
-        String second = Long.toString(revisionOf(run("put", "/pair/a", "2", "-w", "json")));
-        run("put", "/pair/a", "3");
+        String first = Long.toString(revisionOf(program(home).run("put", "/pair/a", "1", "-w", "json")));
+        String second = Long.toString(revisionOf(program(home).run("put", "/pair/a", "2", "-w", "json")));
+        program(home).run("put", "/pair/a", "3");
 
-        assertThat(run("kv", "diff", "--rev", first, second, "/pair/").output())
+        assertThat(program(home)
+                        .run("kv", "diff", "--rev", first, second, "/pair/")
+                        .output())
                 .isEqualTo("- /pair/a = 1\n+ /pair/a = 2\n");
-        assertThat(run("kv", "diff", "--rev", first, "/other/", "/pair/")
+        assertThat(program(home)
+                        .run("kv", "diff", "--rev", first, "/other/", "/pair/")
                         .error()
                         .getFirst())
                 .contains("/other/ is not a revision");
@@ -128,10 +131,10 @@ class KeyHistoryIT {
 
     @Test
     void doesNotReportDeletedKeysAsUnchangedIfThePrefixFlagIsMissing() {
-        long revision = revisionOf(run("put", "/begins/a", "1", "-w", "json"));
-        run("del", "/begins/a");
+        long revision = revisionOf(program(home).run("put", "/begins/a", "1", "-w", "json"));
+        program(home).run("del", "/begins/a");
 
-        Result refused = run("kv", "revert", "/begins/", "--rev=" + revision, "--yes");
+        Result refused = program(home).run("kv", "revert", "/begins/", "--rev=" + revision, "--yes");
 
         assertThat(refused.error().getLast()).contains("add --prefix");
         assertThat(values("/begins/")).isEmpty();
@@ -139,69 +142,75 @@ class KeyHistoryIT {
 
     @Test
     void writesAKeyWithoutItsLeaseOnceThatHasEnded() {
-        String lease = run("lease", "grant", "600").output().split(" ")[1];
-        run("put", "/leased", "v", "--lease=" + lease);
-        other("lease", "revoke", lease);
-        run("put", "/leased", "w");
-        run("kv", "revert", "--last", "--yes");
-        long revision = revisionOf(run("put", "/leased", "x", "-w", "json"));
-        String living = run("lease", "grant", "600").output().split(" ")[1];
-        run("put", "/leased", "v", "--lease=" + living);
-        run("put", "/leased", "w");
-        run("kv", "revert", "--last", "--yes");
+        String lease = program(home).run("lease", "grant", "600").output().split(" ")[1];
+        program(home).run("put", "/leased", "v", "--lease=" + lease);
+        other().succeeds("lease", "revoke", lease);
+        program(home).run("put", "/leased", "w");
+        program(home).run("kv", "revert", "--last", "--yes");
+        long revision = revisionOf(program(home).run("put", "/leased", "x", "-w", "json"));
+        String living = program(home).run("lease", "grant", "600").output().split(" ")[1];
+        program(home).run("put", "/leased", "v", "--lease=" + living);
+        program(home).run("put", "/leased", "w");
+        program(home).run("kv", "revert", "--last", "--yes");
 
-        assertThat(run("get", "/leased", "-w", "json").output()).contains("\"lease\":");
-        other("lease", "revoke", living);
-        Result back = run("kv", "revert", "/leased", "--rev=" + (revision + 1), "--yes");
+        assertThat(program(home).run("get", "/leased", "-w", "json").output()).contains("\"lease\":");
+        other().succeeds("lease", "revoke", living);
+        Result back = program(home).run("kv", "revert", "/leased", "--rev=" + (revision + 1), "--yes");
 
         assertThat(back.error())
                 .contains("keys of leases that have ended are written without a lease: "
                         + Long.toHexString(Long.parseLong(living, 16)));
-        assertThat(run("get", "/leased", "-w", "json").output()).doesNotContain("\"lease\":");
+        assertThat(program(home).run("get", "/leased", "-w", "json").output()).doesNotContain("\"lease\":");
     }
 
     @Test
     void saysWhereTheHistoryBeginsAndWhatCannotBeUndoneAnyMore() {
-        run("put", "/old", "1");
-        run("put", "/old", "2");
-        long revision = revisionOf(run("put", "/old", "3", "-w", "json"));
-        other("compaction", Long.toString(revision));
+        program(home).run("put", "/old", "1");
+        program(home).run("put", "/old", "2");
+        long revision = revisionOf(program(home).run("put", "/old", "3", "-w", "json"));
+        other().succeeds("compaction", Long.toString(revision));
 
-        Result history = run("kv", "history", "/old");
-        Result undo = run("kv", "revert", "--last", "--yes");
-        run("del", "/old");
+        Result history = program(home).run("kv", "history", "/old");
+        Result undo = program(home).run("kv", "revert", "--last", "--yes");
+        program(home).run("del", "/old");
 
         assertThat(history.output()).isEqualTo(revision + ", put, 3, , 3\n");
         assertThat(history.error())
                 .containsExactly("history begins at revision " + revision + ": what was before is compacted");
         assertThat(undo.error().toString()).contains("compacted up to " + revision);
-        assertThat(run("kv", "history", "/old").output()).endsWith((revision + 1) + ", delete, , , \n");
-        assertThat(run("kv", "history", "/old", "--limit=1").error().getFirst())
+        assertThat(program(home).run("kv", "history", "/old").output()).endsWith((revision + 1) + ", delete, , , \n");
+        assertThat(program(home)
+                        .run("kv", "history", "/old", "--limit=1")
+                        .error()
+                        .getFirst())
                 .isEqualTo("the newest 1 of 2 versions; --limit shows more");
     }
 
     @Test
     void putsKeysOfASnapshotBackAndLeavesOthers() {
-        run("put", "/kept/a", "1");
-        run("put", "/kept/b", "2");
+        program(home).run("put", "/kept/a", "1");
+        program(home).run("put", "/kept/b", "2");
         String file = home.resolve("before.db").toString();
         String later = home.resolve("after.db").toString();
-        run("snapshot", "save", file);
-        run("put", "/kept/a", "changed");
-        run("del", "/kept/b");
-        run("put", "/kept/new", "3");
-        run("snapshot", "save", later);
+        program(home).run("snapshot", "save", file);
+        program(home).run("put", "/kept/a", "changed");
+        program(home).run("del", "/kept/b");
+        program(home).run("put", "/kept/new", "3");
+        program(home).run("snapshot", "save", later);
 
-        Result diff = run("snapshot", "diff", file, "--prefix=/kept/");
-        Result between = run("snapshot", "diff", file, later, "--prefix=/kept/");
-        Result back = run("snapshot", "put-back", file, "/kept/", "--prefix", "--yes");
+        Result diff = program(home).run("snapshot", "diff", file, "--prefix=/kept/");
+        Result between = program(home).run("snapshot", "diff", file, later, "--prefix=/kept/");
+        Result back = program(home).run("snapshot", "put-back", file, "/kept/", "--prefix", "--yes");
 
         assertThat(diff.output())
                 .isEqualTo("- /kept/a = 1\n+ /kept/a = changed\n- /kept/b = 2\n+ /kept/new = 3\n")
                 .isEqualTo(between.output());
         assertThat(back.output()).isEqualTo("2 keys changed\n");
         assertThat(values("/kept/")).isEqualTo("1\n2\n3\n");
-        assertThat(run("snapshot", "put-back", file, "/none", "--yes").status()).isEqualTo(7);
+        assertThat(program(home)
+                        .run("snapshot", "put-back", file, "/none", "--yes")
+                        .status())
+                .isEqualTo(7);
     }
 
     @Test
@@ -220,11 +229,11 @@ class KeyHistoryIT {
 
     @Test
     void refusesLinesThatDoNotSayWhereTo() {
-        assertThat(run("kv", "revert", "/a").status()).isEqualTo(128);
-        assertThat(run("kv", "revert", "--last", "/a").status()).isEqualTo(128);
-        assertThat(run("kv", "diff", "/a").status()).isEqualTo(128);
-        assertThat(run("kv", "diff", "--rev=0", "/a").status()).isEqualTo(128);
-        assertThat(run("kv", "revert", "--last").error().getFirst())
+        assertThat(program(home).run("kv", "revert", "/a").status()).isEqualTo(128);
+        assertThat(program(home).run("kv", "revert", "--last", "/a").status()).isEqualTo(128);
+        assertThat(program(home).run("kv", "diff", "/a").status()).isEqualTo(128);
+        assertThat(program(home).run("kv", "diff", "--rev=0", "/a").status()).isEqualTo(128);
+        assertThat(program(home).run("kv", "revert", "--last").error().getFirst())
                 .contains("no write to this cluster was made from this machine");
     }
 
@@ -256,7 +265,10 @@ class KeyHistoryIT {
             assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PrivateFiles.PERMISSIONS);
             assertThat(program.run("kv", "revert", "--last", "--yes").output()).isEqualTo("100 keys changed\n");
             assertThat(program.run("del", "/m/", "--prefix").error()).isEmpty();
-            assertThat(run("kv", "revert", "--undo-file=" + file).error().getFirst())
+            assertThat(program(home)
+                            .run("kv", "revert", "--undo-file=" + file)
+                            .error()
+                            .getFirst())
                     .contains("the undo file is from cluster");
             Path cut = Files.write(
                     home.resolve("cut"), Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 1));
@@ -283,7 +295,9 @@ class KeyHistoryIT {
                 .containsExactly(
                         "replaced a value; to undo: kv revert --last; to see it: kv history /offer/a",
                         "to undo: kv revert --last");
-        assertThat(run("-c", "put /offer/a 1; put /offer/a 2; del /offer/a").error())
+        assertThat(program(home)
+                        .run("-c", "put /offer/a 1; put /offer/a 2; del /offer/a")
+                        .error())
                 .isEmpty();
     }
 
@@ -291,13 +305,14 @@ class KeyHistoryIT {
     void storesAFileOnlyIfItsPathIsTypedWithoutQuotes() throws IOException {
         String file = Files.writeString(home.resolve("value"), "content").toString();
 
-        run(
-                "-c",
-                "put /file/1 @%1$s; put /file/2 '@%1$s'; let v = '@%1$s'; put /file/3 $v; put /file/4 @ann"
-                        .formatted(file));
-        Result fromAShell = run("put", "/file/5", "@" + file);
-        run("put", "/file/6", "--from-file", file);
-        Result missing = run("-c", "put /file/7 @./no-such-file");
+        program(home)
+                .run(
+                        "-c",
+                        "put /file/1 @%1$s; put /file/2 '@%1$s'; let v = '@%1$s'; put /file/3 $v; put /file/4 @ann"
+                                .formatted(file));
+        Result fromAShell = program(home).run("put", "/file/5", "@" + file);
+        program(home).run("put", "/file/6", "--from-file", file);
+        Result missing = program(home).run("-c", "put /file/7 @./no-such-file");
 
         assertThat(values("/file/").lines())
                 .containsExactly("content", "@" + file, "@" + file, "@ann", "@" + file, "content");
@@ -306,25 +321,21 @@ class KeyHistoryIT {
     }
 
     private String values(String prefix) {
-        return run("get", prefix, "--prefix", "--print-value-only").output();
+        return program(home)
+                .run("get", prefix, "--prefix", "--print-value-only")
+                .output();
     }
 
     private static long revisionOf(Result json) {
         return Long.parseLong(json.output().replaceAll("(?s).*\"revision\":(\\d+).*", "$1"));
     }
 
-    private Result run(String... words) {
-        return run(home, words);
-    }
-
     /** A line of another operator. */
-    private void other(String... words) {
-        assertThat(run(home.resolve("other"), words).status()).isZero();
+    private Program other() {
+        return program(home.resolve("other"));
     }
 
-    private static Result run(Path home, String... words) {
-        List<String> line = new ArrayList<>(List.of(words));
-        line.addAll(etcd.etcdctlFlags());
-        return new Program(home).run(line.toArray(String[]::new));
+    private static Program program(Path home) {
+        return new Program(home).withTrailingOptions(etcd.etcdctlFlags());
     }
 }

@@ -7,7 +7,6 @@ import dev.quorate.Program.Result;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,12 +20,12 @@ class PrefixHistoryIT {
     @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_7})
     void listsWhatWasChangedAndDeletedBelowAPrefix(String version) {
         try (EtcdCluster etcd = EtcdCluster.of(version).start()) {
-            run(etcd, "put", "/app/old", "kept");
-            run(etcd, "put", "/app/a", "1");
-            run(etcd, "put", "/app/b", "2");
-            run(etcd, "put", "/app/a", "3");
-            run(etcd, "del", "/app/a", "/app/c", "--range");
-            run(etcd, "put", "/other", "x");
+            program(etcd).succeeds("put", "/app/old", "kept");
+            program(etcd).succeeds("put", "/app/a", "1");
+            program(etcd).succeeds("put", "/app/b", "2");
+            program(etcd).succeeds("put", "/app/a", "3");
+            program(etcd).succeeds("del", "/app/a", "/app/c", "--range");
+            program(etcd).succeeds("put", "/other", "x");
 
             assertThat(history(etcd, "/app/").output().lines())
                     .containsExactly(
@@ -38,7 +37,7 @@ class PrefixHistoryIT {
                             "6,delete,/app/a,,,",
                             "6,delete,/app/b,,,");
 
-            run(etcd, "compaction", "4");
+            program(etcd).succeeds("compaction", "4");
             Result compacted = history(etcd, "/app/");
 
             assertThat(compacted.output().lines().skip(1).map(row -> row.charAt(0)))
@@ -49,14 +48,10 @@ class PrefixHistoryIT {
     }
 
     private Result history(EtcdCluster etcd, String prefix) {
-        return run(etcd, "kv", "history", prefix, "--prefix", "-w", "csv");
+        return program(etcd).succeeds("kv", "history", prefix, "--prefix", "-w", "csv");
     }
 
-    private Result run(EtcdCluster etcd, String... words) {
-        Result result = new Program(home)
-                .run(Stream.concat(Stream.of(words), etcd.etcdctlFlags().stream())
-                        .toArray(String[]::new));
-        assertThat(result.status()).as("%s", result).isZero();
-        return result;
+    private Program program(EtcdCluster etcd) {
+        return new Program(home).withTrailingOptions(etcd.etcdctlFlags());
     }
 }

@@ -11,7 +11,7 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
-import dev.quorate.testing.Waits;
+import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -53,13 +53,13 @@ class LockIT {
 
     @Test
     void waitsForALockOfEtcdctl() throws Exception {
-        Process theirs = etcdctl("lock", "x");
-        awaitQueue("x", 1);
+        LoggedProcess theirs = etcdctl("lock", "x");
+        awaitQueue(theirs, "x", 1);
 
-        Running ours = run("lock", "x", "echo", "mine");
-        awaitQueue("x", 2);
+        Running ours = program().start("lock", "x", "echo", "mine");
+        awaitQueue(ours, "x", 2);
         boolean early = ours.done();
-        theirs.toHandle().destroy();
+        theirs.process().toHandle().destroy();
 
         assertThat(early).isFalse();
         assertThat(ours.result()).isEqualTo(new Result(0, "mine\n", List.of()));
@@ -68,24 +68,24 @@ class LockIT {
 
     @Test
     void makesEtcdctlWaitUntilInterrupted() throws Exception {
-        Running ours = run("lock", "x");
-        awaitQueue("x", 1);
-        Process theirs = etcdctl("lock", "x", "echo", "theirs");
-        awaitQueue("x", 2);
-        boolean early = !theirs.isAlive();
+        Running ours = program().start("lock", "x");
+        awaitQueue(ours, "x", 1);
+        LoggedProcess theirs = etcdctl("lock", "x", "echo", "theirs");
+        awaitQueue(theirs, "x", 2);
+        boolean early = !theirs.process().isAlive();
 
         ours.interrupt();
 
         assertThat(early).isFalse();
         assertThat(ours.result().status()).isZero();
         assertThat(ours.result().output()).startsWith("x/");
-        assertThat(new String(theirs.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        assertThat(new String(theirs.process().getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("theirs\n");
     }
 
     @Test
     void leavesNoLeaseBehind() throws Exception {
-        Result result = run("lock", "x", "true").result();
+        Result result = program().start("lock", "x", "true").result();
 
         assertThat(result.status()).isZero();
         assertThat(client.leases().list().ids()).isEmpty();
@@ -93,7 +93,7 @@ class LockIT {
 
     @Test
     void passesTheStatusOfTheCommandOn() throws Exception {
-        Result result = run("lock", "x", "--", "sh", "-c", "exit 7").result();
+        Result result = program().start("lock", "x", "--", "sh", "-c", "exit 7").result();
 
         assertThat(result.status()).isEqualTo(7);
         assertThat(result.error()).containsExactly("Error: command \"sh -c exit 7\" failed: exit status 7");
@@ -102,18 +102,19 @@ class LockIT {
     @Test
     void givesTheLockUpBeforeWhatTheCommandLeftRunning() throws Exception {
         Path running = Files.createFile(home.resolve("running"));
-        Running ours = run(
-                "lock",
-                "x",
-                "--",
-                "sh",
-                "-c",
-                "while [ -e \"$1\" ]; do sleep 0.1; done & sleep 1; echo done",
-                "sh",
-                running.toString());
+        Running ours = program()
+                .start(
+                        "lock",
+                        "x",
+                        "--",
+                        "sh",
+                        "-c",
+                        "while [ -e \"$1\" ]; do sleep 0.1; done & sleep 1; echo done",
+                        "sh",
+                        running.toString());
 
-        awaitQueue("x", 1);
-        awaitQueue("x", 0);
+        awaitQueue(ours, "x", 1);
+        awaitQueue(ours, "x", 0);
         boolean done = ours.done();
         Files.delete(running);
 
@@ -124,9 +125,9 @@ class LockIT {
     @Test
     void endsTheCommandAndGivesTheLockUpWhenInterrupted() throws Exception {
         Path begun = home.resolve("begun");
-        Running ours = run("lock", "x", "--", "sh", "-c", "touch \"$0\"; exec sleep 100", begun.toString());
-        awaitQueue("x", 1);
-        Waits.await("the command runs").until(() -> Files.exists(begun));
+        Running ours = program().start("lock", "x", "--", "sh", "-c", "touch \"$0\"; exec sleep 100", begun.toString());
+        awaitQueue(ours, "x", 1);
+        ours.await("the command runs").until(() -> Files.exists(begun));
 
         ours.interrupt();
 
@@ -136,10 +137,10 @@ class LockIT {
 
     @Test
     void leavesTheQueueWhenInterrupted() throws Exception {
-        etcdctl("lock", "x");
-        awaitQueue("x", 1);
-        Running ours = run("lock", "x", "echo", "mine");
-        awaitQueue("x", 2);
+        LoggedProcess theirs = etcdctl("lock", "x");
+        awaitQueue(theirs, "x", 1);
+        Running ours = program().start("lock", "x", "echo", "mine");
+        awaitQueue(ours, "x", 2);
 
         ours.interrupt();
 
@@ -150,8 +151,8 @@ class LockIT {
 
     @Test
     void holdsALockThoughMembersDie() throws Exception {
-        Running ours = run("lock", "x", "--ttl", "4");
-        awaitQueue("x", 1);
+        Running ours = program().start("lock", "x", "--ttl", "4");
+        awaitQueue(ours, "x", 1);
 
         for (int i = 0; i < 3; i++) {
             EtcdServer server = etcd.server(i);
@@ -170,24 +171,24 @@ class LockIT {
 
     @Test
     void getsItsTurnThoughMembersDie() throws Exception {
-        Process theirs = etcdctl("lock", "x");
-        awaitQueue("x", 1);
-        Running ours = run("lock", "x", "echo", "mine");
-        awaitQueue("x", 2);
+        LoggedProcess theirs = etcdctl("lock", "x");
+        awaitQueue(theirs, "x", 1);
+        Running ours = program().start("lock", "x", "echo", "mine");
+        awaitQueue(ours, "x", 2);
 
         etcd.server(0).kill();
         assertGoesOn(ours, Duration.ofSeconds(2));
-        theirs.toHandle().destroy();
+        theirs.process().toHandle().destroy();
 
         assertThat(ours.result().output()).isEqualTo("mine\n");
     }
 
     @Test
     void saysThatTheSessionIsLost() throws Exception {
-        Running holder = run("lock", "x", "--ttl", "3");
-        awaitQueue("x", 1);
-        Running waiter = run("lock", "x", "--ttl", "3");
-        awaitQueue("x", 2);
+        Running holder = program().start("lock", "x", "--ttl", "3");
+        awaitQueue(holder, "x", 1);
+        Running waiter = program().start("lock", "x", "--ttl", "3");
+        awaitQueue(waiter, "x", 2);
 
         List<KeyValue> queue = queue("x");
         client.leases().revoke(queue.getLast().lease());
@@ -201,13 +202,13 @@ class LockIT {
 
     @Test
     void observesAnElectionOfEtcdctl() throws Exception {
-        Running observer = run("elect", "e", "-l");
-        Process first = etcdctl("elect", "e", "one");
-        awaitQueue("e", 1);
-        Running second = run("elect", "e", "two");
-        awaitQueue("e", 2);
-        first.toHandle().destroy();
-        awaitQueue("e", 1);
+        Running observer = program().start("elect", "e", "-l");
+        LoggedProcess first = etcdctl("elect", "e", "one");
+        awaitQueue(first, "e", 1);
+        Running second = program().start("elect", "e", "two");
+        awaitQueue(second, "e", 2);
+        first.process().toHandle().destroy();
+        awaitQueue(second, "e", 1);
 
         awaitLines(observer, 4);
         awaitLines(second, 2);
@@ -219,16 +220,20 @@ class LockIT {
     }
 
     private static void awaitLines(Running run, long lines) {
-        Waits.await(lines + " lines of output")
-                .until(() -> run.written().lines().count() == lines);
+        run.await(lines + " lines of output").until(() -> run.written().lines().count() == lines);
     }
 
-    private void awaitQueue(String name, int length) {
-        Waits.await(length + " in the queue of " + name).until(() -> queue(name).size() == length);
+    private void awaitQueue(Running ours, String name, int length) {
+        ours.await(length + " in the queue of " + name).until(() -> queue(name).size() == length);
+    }
+
+    private void awaitQueue(LoggedProcess theirs, String name, int length) {
+        theirs.await(length + " in the queue of " + name)
+                .until(() -> queue(name).size() == length);
     }
 
     private static void assertGoesOn(Running run, Duration time) {
-        Waits.await("the command goes on").during(time).until(() -> !run.done());
+        run.await("the command goes on").during(time).until(() -> !run.done());
     }
 
     /** In the order they came. */
@@ -238,21 +243,19 @@ class LockIT {
                 .toList();
     }
 
-    private Process etcdctl(String... words) throws IOException {
+    private LoggedProcess etcdctl(String... words) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(EtcdBinaries.etcdctl(EtcdBinaries.V3_5).toString());
         command.addAll(etcd.etcdctlFlags());
         command.addAll(List.of(words));
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        Path log = Files.createTempFile(home, "etcdctl", ".log");
+        Process process =
+                new ProcessBuilder(command).redirectError(log.toFile()).start();
         started.add(process);
-        return process;
+        return new LoggedProcess(process, log);
     }
 
-    private Running run(String... words) {
-        return new Program(home)
-                .with("ETCDCTL_ENDPOINTS", etcd.etcdctlFlags().getFirst().substring("--endpoints=".length()))
-                .start(words);
+    private Program program() {
+        return new Program(home).withEndpoints(etcd.etcdctlFlags().getFirst().substring("--endpoints=".length()));
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.Program;
 import dev.quorate.Program.Result;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,10 +50,10 @@ class MirrorIT {
         put("else", "3");
         Result stopped;
         try (Running mirror = new Running("--prefix", "app/", "--dest-prefix", "copy/")) {
-            await("copy/", "copy/one\n1\ncopy/two\n2\n");
-            at(source, "del", "app/one");
+            mirror.await("copy/", "copy/one\n1\ncopy/two\n2\n");
+            at(source).run("del", "app/one");
             put("app/three", "3");
-            await("copy/", "copy/three\n3\ncopy/two\n2\n");
+            mirror.await("copy/", "copy/three\n3\ncopy/two\n2\n");
             stopped = mirror.stop();
         }
 
@@ -62,12 +62,12 @@ class MirrorIT {
         assertThat(stopped.error().getFirst()).isEqualTo("copied 2 keys as of revision 4; following the changes");
         assertThat(stopped.error().get(1)).isEqualTo("mirrored up to revision 6: continue with --rev 7");
         put("app/four", "4");
-        at(destination, "put", "copy/own", "kept");
+        at(destination).run("put", "copy/own", "kept");
         try (Running resumed = new Running("--prefix", "app/", "--dest-prefix", "copy/", "--rev", "7")) {
-            await("copy/", "copy/four\n4\ncopy/own\nkept\ncopy/three\n3\ncopy/two\n2\n");
+            resumed.await("copy/", "copy/four\n4\ncopy/own\nkept\ncopy/three\n3\ncopy/two\n2\n");
             resumed.stop();
         }
-        assertThat(at(destination, "get", "", "--prefix", "--keys-only").output())
+        assertThat(at(destination).run("get", "", "--prefix", "--keys-only").output())
                 .doesNotContain("else");
     }
 
@@ -77,11 +77,11 @@ class MirrorIT {
             mirror.awaitCopy();
             Result transaction = txn("put a 1\nput b 2\ndel c\n");
             assertThat(transaction.output()).startsWith("SUCCESS");
-            await("", "a\n1\nb\n2\n");
+            mirror.await("", "a\n1\nb\n2\n");
             mirror.stop();
         }
 
-        String answer = at(destination, "get", "", "--prefix", "-w", "json").output();
+        String answer = at(destination).run("get", "", "--prefix", "-w", "json").output();
 
         assertThat(answer).containsOnlyOnce("\"revision\":2").contains("\"mod_revision\":2");
         assertThat(answer).doesNotContain("\"mod_revision\":3");
@@ -91,7 +91,7 @@ class MirrorIT {
     void outlivesMembersOfBothClusters() throws Exception {
         put("k0", "v");
         try (Running mirror = new Running()) {
-            await("", "k0\nv\n");
+            mirror.await("", "k0\nv\n");
             source.server(0).kill();
             destination.server(0).kill();
             for (int i = 1; i < 20; i++) {
@@ -101,10 +101,12 @@ class MirrorIT {
             put("k20", "v");
             mirror.awaitNote("the destination takes no writes");
             destination.server(0).start();
-            assertThat(PATIENCE.until(() -> at(destination, "get", "", "--prefix", "--count-only")
+            mirror.run
+                    .await("all keys")
+                    .until(() -> at(destination)
+                            .run("get", "", "--prefix", "--count-only")
                             .output()
-                            .equals("21\n")))
-                    .isTrue();
+                            .equals("21\n"));
             mirror.stop();
         }
     }
@@ -124,7 +126,7 @@ class MirrorIT {
             mirror.stop();
         }
 
-        String there = at(destination, "get", "", "--prefix", "--keys-only").output();
+        String there = at(destination).run("get", "", "--prefix", "--keys-only").output();
         assertThat(there).startsWith("00-000\n\n00-001\n").hasLineCount(4000);
     }
 
@@ -134,7 +136,7 @@ class MirrorIT {
 
         put("a", "1");
         put("a", "2");
-        at(source, "compact", "3");
+        at(source).run("compact", "3");
 
         Result dead = mirror(List.of("127.0.0.1:1"));
         Result itself = mirror(List.of(self));
@@ -151,26 +153,17 @@ class MirrorIT {
 
     /** Again while there is an election: that a write is lost with a member is not what is tested. */
     private void put(String key, String value) throws InterruptedException {
-        assertThat(PATIENCE.until(() -> at(source, "put", key, value).output().equals("OK\n")))
+        assertThat(PATIENCE.until(
+                        () -> at(source).run("put", key, value).output().equals("OK\n")))
                 .isTrue();
     }
 
     private Result txn(String requests) {
-        return new Program(home).runWith("\n" + requests + "\n\n", "txn", "--endpoints=" + endpoints(source));
+        return at(source).runWith("\n" + requests + "\n\n", "txn");
     }
 
-    private Result at(EtcdCluster cluster, String... words) {
-        List<String> line = new ArrayList<>(List.of(words));
-        line.add("--endpoints=" + endpoints(cluster));
-        return new Program(home).run(line.toArray(String[]::new));
-    }
-
-    private void await(String prefix, String content) throws InterruptedException {
-        boolean there = PATIENCE.until(
-                () -> at(destination, "get", prefix, "--prefix").output().equals(content));
-        assertThat(there)
-                .as(at(destination, "get", prefix, "--prefix").output())
-                .isTrue();
+    private Program at(EtcdCluster cluster) {
+        return new Program(home).withTrailingOptions(List.of("--endpoints=" + endpoints(cluster)));
     }
 
     private Result mirror(List<String> words) {
@@ -186,42 +179,42 @@ class MirrorIT {
     /** A mirror in the background. */
     private final class Running implements AutoCloseable {
         private final List<String> notes = Collections.synchronizedList(new ArrayList<>());
-        private final List<Result> result = Collections.synchronizedList(new ArrayList<>());
-        private final Thread thread;
+        private final Program.Running run;
 
         Running(String... flags) {
             List<String> line =
                     new ArrayList<>(List.of("make-mirror", "--endpoints=" + endpoints(source), endpoints(destination)));
             line.addAll(List.of(flags));
-            thread = Thread.ofPlatform()
-                    .start(() -> result.add(new Program(home).noting(notes).run(line.toArray(String[]::new))));
+            run = new Program(home).noting(notes).start(line.toArray(String[]::new));
         }
 
-        String awaitCopy() throws InterruptedException {
+        void await(String prefix, String content) {
+            run.await("the copy")
+                    .untilAsserted(() -> assertThat(at(destination)
+                                    .run("get", prefix, "--prefix")
+                                    .output())
+                            .isEqualTo(content));
+        }
+
+        String awaitCopy() {
             return awaitNote("copied ");
         }
 
-        String awaitNote(String start) throws InterruptedException {
-            assertThat(PATIENCE.until(() -> List.copyOf(notes).stream().anyMatch(note -> note.startsWith(start))))
-                    .as(notes.toString())
-                    .isTrue();
+        String awaitNote(String start) {
+            run.await(start)
+                    .untilAsserted(() -> assertThat(List.copyOf(notes)).anyMatch(note -> note.startsWith(start)));
             return notes.getFirst();
         }
 
         Result stop() {
-            thread.interrupt();
-            try {
-                thread.join(TimeUnit.SECONDS.toMillis(10));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException(e);
-            }
-            return result.getFirst();
+            run.interrupt();
+            Waits.await("the mirror exits").atMost(Duration.ofSeconds(10)).until(run::done);
+            return run.task().resultNow();
         }
 
         @Override
         public void close() {
-            if (thread.isAlive()) {
+            if (!run.done()) {
                 stop();
             }
         }

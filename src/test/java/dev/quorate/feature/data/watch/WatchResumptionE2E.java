@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.quorate.Program;
-import dev.quorate.base.time.Polling;
-import dev.quorate.base.time.Sleeper;
 import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.TestPorts;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -16,10 +15,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,21 +33,22 @@ class WatchResumptionE2E {
                         .console()
                         .patience(Duration.ofMinutes(1))
                         .start()) {
-            new Program(home).run(words(etcd.etcdctlFlags(), "put", "k", "first"));
-            Program.Running watch = new Program(home).start(words(etcd.etcdctlFlags(), "watch", "k", "--rev=2"));
-            await(watch::written, "first");
+            program(etcd).run("put", "k", "first");
+            Program.Running watch = program(etcd).start("watch", "k", "--rev=2");
+            watch.await("the first event")
+                    .untilAsserted(() -> assertThat(watch.written()).contains("first"));
             console.awaitCursorLine("quorate ›");
             console.enter("watch k --rev=2 " + String.join(" ", etcd.etcdctlFlags()) + " >> events &")
                     .await("[1] started");
-            await(() -> contentOf(events), "first");
+            awaitEvent(console, events, "first");
 
             compactUnseen(etcd.server(0));
 
             assertThat(watch.result().error())
                     .startsWith("gap: changes from revision 3 to 5 may be missing, as the history was compacted");
             assertThat(watch.result().status()).isEqualTo(5);
-            new Program(home).run(words(etcd.etcdctlFlags(), "put", "k", "last"));
-            await(() -> contentOf(events), "last\n");
+            program(etcd).run("put", "k", "last");
+            awaitEvent(console, events, "last\n");
             assertThat(events).hasContent("PUT\nk\nfirst\nPUT\nk\n5\nPUT\nk\nlast\n");
             console.enter("jobs | select progress").await("1 gap");
             console.enter("fg").await("gap: changes from revision 3 to 5");
@@ -66,22 +63,21 @@ class WatchResumptionE2E {
         String elsewhere = "http://127.0.0.1:" + TestPorts.next("127.0.0.1");
         member.startWith("--listen-client-urls=" + elsewhere);
         member.awaitHealthy();
-        assertThat(new Program(home)
-                        .run("--endpoints", elsewhere, "-c", "put k 3; put k 4; put k 5; compact 5 --physical --yes")
-                        .status())
-                .isZero();
+        new Program(home)
+                .succeeds("--endpoints", elsewhere, "-c", "put k 3; put k 4; put k 5; compact 5 --physical --yes");
         member.kill();
         member.start();
         member.awaitHealthy();
     }
 
-    private static void await(Supplier<String> written, String text) throws InterruptedException {
-        new Polling(Sleeper.real(), Duration.ofMinutes(1), Duration.ofMillis(50))
-                .until(() -> written.get().contains(text));
-        assertThat(written.get()).contains(text);
+    private static void awaitEvent(TerminalDriver console, File events, String text) {
+        Waits.await(text)
+                .failFast(() ->
+                        assertThat(console.running()).as(console.transcript()).isTrue())
+                .untilAsserted(() -> assertThat(contentOf(events)).contains(text));
     }
 
-    private static String[] words(List<String> flags, String... line) {
-        return Stream.concat(flags.stream(), Stream.of(line)).toArray(String[]::new);
+    private Program program(EtcdCluster etcd) {
+        return new Program(home).withLeadingOptions(etcd.etcdctlFlags());
     }
 }

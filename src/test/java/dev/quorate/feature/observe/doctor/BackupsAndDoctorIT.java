@@ -1,10 +1,10 @@
 package dev.quorate.feature.observe.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.Program;
 import dev.quorate.testing.PlanHashes;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -52,7 +51,7 @@ class BackupsAndDoctorIT {
                         hosts.knownHosts()));
         Program.Result up = program().run("cluster", "up", "--file", file.toString(), "--yes");
         assertThat(up.status()).as("%s", up).isZero();
-        succeed("put", "key", "value");
+        prod().succeeds("put", "key", "value");
     }
 
     @Test
@@ -60,7 +59,7 @@ class BackupsAndDoctorIT {
     void recoverGivesDataThatRootOwnsBackToEtcd() {
         hosts.run("etcd2", "sh", "-ec", "systemctl stop etcd; chown root /var/lib/etcd/member/snap/db");
 
-        String advice = run("recover").output().replaceFirst("(?s).*\ndo: ([^\n]+).*", "$1");
+        String advice = prod().run("recover").output().replaceFirst("(?s).*\ndo: ([^\n]+).*", "$1");
 
         assertThat(advice).startsWith("host exec --hosts etcd2 --sudo 'chown -R etcd:etcd /var/lib/etcd/member'");
         assertThat(program()
@@ -72,13 +71,15 @@ class BackupsAndDoctorIT {
     @Test
     @Order(1)
     void aScheduleSavesVerifiedSnapshotsAndKeepsTheNewest() {
-        assertThat(run("doctor", "--period=1ms").output())
+        assertThat(prod().run("doctor", "--period=1ms").output())
                 .contains("no snapshot of this cluster")
                 .doesNotContain("cluster file", "host", "sets force-new-cluster");
-        assertThat(fail("snapshot", "schedule", "--every=7m")).contains("divide an hour");
+        assertThat(prod().fails("snapshot", "schedule", "--every=7m").errorText())
+                .contains("divide an hour");
 
-        succeed("snapshot", "schedule", "--member=etcd1", "--every=1d", "--keep=2", "--directory", BACKUPS);
-        assertThat(succeed("status")).containsPattern("schedule, checked \\w+ ago: ok; its last snapshot was \\w+ old");
+        prod().succeeds("snapshot", "schedule", "--member=etcd1", "--every=1d", "--keep=2", "--directory", BACKUPS);
+        assertThat(prod().succeeds("status").output())
+                .containsPattern("schedule, checked \\w+ ago: ok; its last snapshot was \\w+ old");
         assertThat(hosts.run("etcd1", "systemctl", "is-active", SERVICE + ".timer"))
                 .startsWith("active");
         hosts.run(
@@ -88,11 +89,12 @@ class BackupsAndDoctorIT {
                 "systemctl stop $0.timer; for run in 1 2; do sleep 1; systemctl start $0; done",
                 SERVICE);
 
-        Program.Result status = run("snapshot", "schedule", "status");
+        Program.Result status = prod().run("snapshot", "schedule", "status");
         assertThat(status.output()).containsPattern("etcd1, ok, \\d+s, 1d, 2, ").contains("etcd2, no schedule");
         assertThat(status.error().getFirst()).contains("etcd1: the timer is stopped");
-        assertThat(succeed("status", "-w", "json")).contains("\"result\":\"etcd1: the timer is stopped");
-        assertThat(succeed("snapshot", "list", "etcd1:").lines())
+        assertThat(prod().succeeds("status", "-w", "json").output())
+                .contains("\"result\":\"etcd1: the timer is stopped");
+        assertThat(prod().succeeds("snapshot", "list", "etcd1:").output().lines())
                 .hasSize(2)
                 .allMatch(line -> line.contains(", prod, etcd1, "));
     }
@@ -100,21 +102,25 @@ class BackupsAndDoctorIT {
     @Test
     @Order(2)
     void copiesAndPrunesOverSshButNeverOverwritesOrSpreadsDamage() {
-        String name = succeed("snapshot", "copy", "etcd1:").split(",", 2)[0];
-        assertThat(succeed("snapshot", "get", name, "key")).isEqualTo("key\nvalue\n");
-        succeed("snapshot", "copy", name, "etcd2:/srv/copies");
-        succeed("snapshot", "copy", "etcd1:" + name, "etcd2:/srv/copies");
-        succeed("snapshot", "prune", "etcd1:", "--keep=1");
-        assertThat(succeed("snapshot", "list", "etcd1:")).isEqualTo(succeed("snapshot", "list", "etcd2:/srv/copies"));
+        String name = prod().succeeds("snapshot", "copy", "etcd1:").output().split(",", 2)[0];
+        assertThat(prod().succeeds("snapshot", "get", name, "key").output()).isEqualTo("key\nvalue\n");
+        prod().succeeds("snapshot", "copy", name, "etcd2:/srv/copies");
+        prod().succeeds("snapshot", "copy", "etcd1:" + name, "etcd2:/srv/copies");
+        prod().succeeds("snapshot", "prune", "etcd1:", "--keep=1");
+        assertThat(prod().succeeds("snapshot", "list", "etcd1:").output())
+                .isEqualTo(
+                        prod().succeeds("snapshot", "list", "etcd2:/srv/copies").output());
 
         hosts.run("etcd2", "sh", "-c", "printf damage | dd of=/srv/copies/$0 bs=1 seek=9000 conv=notrunc", name);
 
-        assertThat(fail("snapshot", "copy", name, "etcd2:/srv/copies")).contains("exists with different content");
-        assertThat(fail(
-                        "snapshot",
-                        "copy",
-                        "etcd2:/srv/copies/",
-                        home.resolve("none").toString()))
+        assertThat(prod().fails("snapshot", "copy", name, "etcd2:/srv/copies").errorText())
+                .contains("exists with different content");
+        assertThat(prod().fails(
+                                "snapshot",
+                                "copy",
+                                "etcd2:/srv/copies/",
+                                home.resolve("none").toString())
+                        .errorText())
                 .contains("etcd2:/srv/copies/" + name + " was changed");
         assertThat(home.resolve("none")).doesNotExist();
     }
@@ -135,7 +141,7 @@ class BackupsAndDoctorIT {
         hosts.run("etcd2", "sed", "-i", "s/^RestartSec=.*/RestartSec=99/", "/etc/systemd/system/etcd.service");
         hosts.skew("etcd2", "+1h");
 
-        Program.Result doctor = run("doctor", "--period=1ms");
+        Program.Result doctor = prod().run("doctor", "--period=1ms");
 
         hosts.skew("etcd2", "0");
         hosts.run("etcd1", "sh", "-c", "iptables -F OUTPUT; rm /etc/systemd/system/etcd.service.d/o*.conf");
@@ -148,25 +154,26 @@ class BackupsAndDoctorIT {
                         "etcd2: it differs from the cluster file: /etc/systemd/system/etcd.service",
                         "etcd1: snapshot schedule: the last run failed: cannot save the snapshot: less than")
                 .doesNotContain("off.conf sets", "connect to etcd1", "no snapshot");
-        assertThat(run("status").output()).contains("etcd1: the last run failed");
+        assertThat(prod().run("status").output()).contains("etcd1: the last run failed");
     }
 
     @Test
     @Order(4)
     void reportsAMemberThatLacksTheScheduleOfAll() {
-        succeed("snapshot", "schedule", "--every=1d", "--directory=/srv/all");
-        succeed("snapshot", "schedule", "remove", "--member=etcd2");
+        prod().succeeds("snapshot", "schedule", "--every=1d", "--directory=/srv/all");
+        prod().succeeds("snapshot", "schedule", "remove", "--member=etcd2");
 
-        assertThat(fail("snapshot", "schedule", "status")).contains("etcd2: this host has no timer");
-        assertThat(run("doctor", "--period=1ms").output()).contains("etcd2: snapshot schedule: this host has no timer");
+        assertThat(prod().fails("snapshot", "schedule", "status").errorText())
+                .contains("etcd2: this host has no timer");
+        assertThat(prod().run("doctor", "--period=1ms").output())
+                .contains("etcd2: snapshot schedule: this host has no timer");
     }
 
     @Test
     @Order(5)
     @Tag("long")
     void prunesOnlyItsOwnOldUploadsWhoseDataTheClusterStillHas() throws IOException {
-        Path rclone = Path.of("/usr/bin/rclone");
-        assumeTrue(Files.exists(rclone), "rclone is not installed");
+        Path rclone = Tools.require("rclone");
         Files.copy(rclone, hosts.disk("etcd1").resolve("usr/bin/rclone"), StandardCopyOption.COPY_ATTRIBUTES);
         Path configuration = Files.writeString(home.resolve("rclone.conf"), "[far]\ntype = local\n");
         hosts.run("etcd1", "sh", "-ec", """
@@ -175,14 +182,14 @@ class BackupsAndDoctorIT {
     old etcd1-20200101 99999; old etcd1-20200102 1; old etcd1-20200103 1; old etcd2-20200101 1
     """);
 
-        succeed(
-                "snapshot",
-                "schedule",
-                "--member=etcd1",
-                "--every=1d",
-                "--upload=rclone:far:/srv/far",
-                "--keep-uploaded=2",
-                "--rclone-config=" + configuration);
+        prod().succeeds(
+                        "snapshot",
+                        "schedule",
+                        "--member=etcd1",
+                        "--every=1d",
+                        "--upload=rclone:far:/srv/far",
+                        "--keep-uploaded=2",
+                        "--rclone-config=" + configuration);
 
         assertThat(hosts.run("etcd1", "ls", "/srv/far"))
                 .contains("etcd1-20200101", "etcd1-20200103", "etcd2-20200101")
@@ -192,24 +199,27 @@ class BackupsAndDoctorIT {
     @Test
     @Order(6)
     void withAuthenticationAScheduleNeedsALoginThatIsNeverShown() throws IOException {
-        succeed("user", "add", "root:s3cr3t");
-        succeed("auth", "enable", "--verify-login", "--user=root:s3cr3t");
+        prod().succeeds("user", "add", "root:s3cr3t");
+        prod().succeeds("auth", "enable", "--verify-login", "--user=root:s3cr3t");
         Path login = Files.writeString(home.resolve("login"), "root:s3cr3t\n");
 
-        assertThat(fail("snapshot", "schedule", "--member=etcd2")).contains("cannot read from etcd2", "--login-file");
-        String plan = succeed("snapshot", "schedule", "--member=etcd2", "--login-file=" + login, "--dry-run");
+        assertThat(prod().fails("snapshot", "schedule", "--member=etcd2").errorText())
+                .contains("cannot read from etcd2", "--login-file");
+        String plan = prod().succeeds("snapshot", "schedule", "--member=etcd2", "--login-file=" + login, "--dry-run")
+                .output();
         String approve = "--approve=" + PlanHashes.in(plan);
-        assertThat(fail(
-                        "snapshot",
-                        "schedule",
-                        "--member=etcd2",
-                        "--login-file=" + login,
-                        "--upload=rclone:other:place",
-                        approve))
+        assertThat(prod().fails(
+                                "snapshot",
+                                "schedule",
+                                "--member=etcd2",
+                                "--login-file=" + login,
+                                "--upload=rclone:other:place",
+                                approve)
+                        .errorText())
                 .contains("not the approved one");
-        succeed("snapshot", "schedule", "--member=etcd2", "--login-file=" + login, approve);
+        prod().succeeds("snapshot", "schedule", "--member=etcd2", "--login-file=" + login, approve);
 
-        assertThat(succeed("snapshot", "list", "etcd2:")).contains("authentication on");
+        assertThat(prod().succeeds("snapshot", "list", "etcd2:").output()).contains("authentication on");
         assertThat(plan + Files.readString(home.resolve("audit.jsonl"))).doesNotContain("s3cr3t");
     }
 
@@ -220,42 +230,28 @@ class BackupsAndDoctorIT {
                 .forEach(host -> hosts.run(host, "sh", "-c", "systemctl stop etcd; rm -r /var/lib/etcd/member"));
         Files.move(home.resolve("clusters/prod/snapshots"), home.resolve("elsewhere"));
 
-        assertThat(run("recover").output()).contains("data lost", "do: snapshot copy etcd2:");
-        succeed("snapshot", "copy", "etcd2:");
-        assertThat(run("recover").output()).contains("do: recover restore prod-etcd2-");
+        assertThat(prod().run("recover").output()).contains("data lost", "do: snapshot copy etcd2:");
+        prod().succeeds("snapshot", "copy", "etcd2:");
+        assertThat(prod().run("recover").output()).contains("do: recover restore prod-etcd2-");
     }
 
     @Test
     @Order(8)
     void removingTheScheduleOrTheClusterLeavesOnlyTheSnapshots() {
-        succeed("snapshot", "schedule", "remove", "--member=etcd1");
-        assertThat(succeed("snapshot", "schedule", "status")).contains("etcd1, no schedule", "etcd2, ok");
+        prod().succeeds("snapshot", "schedule", "remove", "--member=etcd1");
+        assertThat(prod().succeeds("snapshot", "schedule", "status").output())
+                .contains("etcd1, no schedule", "etcd2, ok");
 
-        succeed("cluster", "down", "--purge");
+        prod().succeeds("cluster", "down", "--purge");
 
         assertThat(hosts.run("etcd2", "find", "/etc", "-name", SERVICE + "*")).isEmpty();
         assertThat(home.resolve("clusters/prod/journal/schedule")).doesNotExist();
         assertThat(hosts.run("etcd2", "ls", "/var/backups/etcd/prod")).contains(".db\n");
     }
 
-    private static String succeed(String... words) {
-        Program.Result result = run(words);
-        assertThat(result.status()).as("%s", result).isZero();
-        return result.output();
-    }
-
-    private static String fail(String... words) {
-        Program.Result result = run(words);
-        assertThat(result.status()).as("%s", result).isNotZero();
-        return String.join("\n", result.error());
-    }
-
-    private static Program.Result run(String... words) {
+    private static Program prod() {
         return program()
-                .run(Stream.concat(
-                                Stream.of(words),
-                                Stream.of("--cluster=prod", "--yes", "--dial-timeout=20s", "--command-timeout=20s"))
-                        .toArray(String[]::new));
+                .withTrailingOptions(List.of("--cluster=prod", "--yes", "--dial-timeout=20s", "--command-timeout=20s"));
     }
 
     private static Program program() {

@@ -30,8 +30,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,7 +37,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -83,14 +80,12 @@ class DoctorAlertsIT {
     void findsLeaderChangesMembersDownALostQuorumNoLeaderAndFailedProposals() {
         start(3);
         for (int change = 0; change < 4; change++) {
-            Map<Boolean, List<Endpoint>> leads = etcd.endpoints().stream()
-                    .collect(Collectors.partitioningBy(
-                            endpoint -> status(endpoint).leader()
-                                    == status(endpoint).header().memberId()));
+            int leader = etcd.leader();
+            Endpoint follower = etcd.endpoints().get(leader == 0 ? 1 : 0);
             client.maintenance()
                     .moveLeader(
-                            leads.get(true).getFirst(),
-                            status(leads.get(false).getFirst()).header().memberId());
+                            etcd.endpoints().get(leader),
+                            status(follower).header().memberId());
         }
         assertFinds("1s", "warning: etcd1: it saw the leader change");
 

@@ -14,8 +14,6 @@ import dev.quorate.testing.etcd.EtcdServer;
 import dev.quorate.testing.etcd.TestCertificates;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,7 +69,7 @@ class StatusIT {
 
     @Test
     void theDoctorFindsWhatADeadMemberMeans() throws InterruptedException {
-        Result healthy = run("doctor", "--period=100ms");
+        Result healthy = program().run("doctor", "--period=100ms");
 
         assertThat(healthy.status()).isZero();
         assertThat(healthy.output())
@@ -80,7 +78,7 @@ class StatusIT {
 
         etcd.server(2).kill();
         statusOnce("quorum: 2 of 3 voting members healthy");
-        Result afterwards = run("doctor", "--period=100ms");
+        Result afterwards = program().run("doctor", "--period=100ms");
 
         assertThat(afterwards.status()).isZero();
         assertThat(afterwards.output())
@@ -104,7 +102,7 @@ class StatusIT {
         etcd.server((etcd.leader() + 1) % 3).freeze();
         Thread.startVirtualThread(() -> thawAfter(Duration.ofMillis(3_300)));
 
-        Result result = run("status", "--dial-timeout=5s");
+        Result result = program().run("status", "--dial-timeout=5s");
 
         assertThat(result.error()).isEmpty();
         assertThat(result.output()).contains("quorum: 3 of 3 voting members healthy");
@@ -163,13 +161,11 @@ class StatusIT {
     }
 
     private Result status() {
-        return run("status");
+        return program().run("status");
     }
 
-    private Result run(String... line) {
-        List<String> words = new ArrayList<>(List.of(line));
-        words.addAll(etcd.etcdctlFlags());
-        return new Program(home).run(words.toArray(String[]::new));
+    private Program program() {
+        return new Program(home).withTrailingOptions(etcd.etcdctlFlags());
     }
 
     @Test

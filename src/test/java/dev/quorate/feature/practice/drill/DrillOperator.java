@@ -105,9 +105,7 @@ final class DrillOperator {
     }
 
     Result run(String line) {
-        Result result = attempt(line);
-        assertThat(result.status()).as("%s: %s", line, result).isZero();
-        return result;
+        return program.succeeds("--cluster", cluster, "-c", line);
     }
 
     DrillClients clients() {

@@ -75,8 +75,7 @@ public final class SandboxVictim {
 
     private static void killThisProcess() {
         try {
-            new ProcessBuilder(
-                            "kill", "-9", Long.toString(ProcessHandle.current().pid()))
+            new ProcessBuilder("sh", "-c", "kill -9 " + ProcessHandle.current().pid())
                     .start()
                     .waitFor();
         } catch (IOException e) {

@@ -45,10 +45,10 @@ record AllDiagnoses(Path home) {
     List<String> agreeOn(String condition, String severity) {
         Program.Result recover = Waits.await(condition)
                 .until(
-                        () -> run("recover -w json"),
+                        () -> program().runScript("recover -w json"),
                         result -> Answer.of(json(result)).condition().equals(condition));
         Answer exact = Answer.of(json(recover));
-        Answer status = Answer.of(json(run("status -w json")));
+        Answer status = Answer.of(json(program().runScript("status -w json")));
 
         assertThat(exact.severity()).as(recover.output()).isEqualTo(severity);
         assertThat(recover.status()).isEqualTo(condition.equals("healthy") ? 0 : 1);
@@ -65,7 +65,7 @@ record AllDiagnoses(Path home) {
     }
 
     private void checkDoctor(Answer exact, Answer status) {
-        Program.Result doctor = run("doctor --period 1ms -w json");
+        Program.Result doctor = program().runScript("doctor --period 1ms -w json");
         if (status.condition().equals("unknown")) {
             assertThat(doctor.status()).isEqualTo(2);
             assertThat(String.join("\n", doctor.error())).contains(exact.next().split(", then "));
@@ -106,16 +106,12 @@ record AllDiagnoses(Path home) {
         }
     }
 
-    Program.Result run(String lines) {
-        return new Program(home).findingEtcd().run("-c", lines);
+    Program program() {
+        return new Program(home).findingEtcd();
     }
 
     /** Runs {@code lines}, which must succeed. */
     String type(String lines) {
-        Program.Result result = run(lines);
-        assertThat(result.status())
-                .as("%s%n%s%s", lines, result.output(), String.join("\n", result.error()))
-                .isZero();
-        return result.output() + String.join("\n", result.error());
+        return program().scriptSucceeds(lines).text();
     }
 }

@@ -43,7 +43,7 @@ class CombinedDataIT {
     @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_7})
     void appliesALogToABackupIn(String version) throws Exception {
         startRestored(1, version);
-        succeed("snapshot save");
+        program().scriptSucceeds("snapshot save");
         long before = write("after-backup");
         cluster.close();
         Files.write(member("etcd1", "snap/db"), new byte[20_000]);
@@ -72,9 +72,11 @@ class CombinedDataIT {
     private void startRestored(int members, String version) throws Exception {
         cluster = LocalCluster.of(home, members).running(version);
         cluster.up();
-        succeed("cluster up lab --yes");
+        program().scriptSucceeds("cluster up lab --yes");
         write("before-restore");
-        succeed("snapshot save first.db; recover restore first.db --yes".replace("first", home + "/first"));
+        program()
+                .scriptSucceeds(
+                        "snapshot save first.db; recover restore first.db --yes".replace("first", home + "/first"));
         write("after-restore");
     }
 
@@ -95,21 +97,16 @@ class CombinedDataIT {
     }
 
     private void followAdvice(String source) {
-        assertThat(run("recover").output())
+        assertThat(program().runScript("recover").output())
                 .contains("do: recover force-new-cluster", "continues from etcd1 with its log", source)
                 .doesNotContain("data lost");
 
-        succeed("recover force-new-cluster --yes; recover");
+        program().scriptSucceeds("recover force-new-cluster --yes; recover");
 
         assertThat(cluster.missing(keys)).isEmpty();
     }
 
-    private void succeed(String lines) {
-        Program.Result result = run(lines);
-        assertThat(result.status()).as("%s: %s", lines, result.error()).isZero();
-    }
-
-    private Program.Result run(String lines) {
-        return new Program(home).findingEtcd().run("-c", lines);
+    private Program program() {
+        return new Program(home).findingEtcd();
     }
 }

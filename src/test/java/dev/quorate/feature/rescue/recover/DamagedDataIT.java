@@ -63,7 +63,7 @@ class DamagedDataIT {
         write("second");
         cluster.host("etcd1").services().stop("etcd");
         Path older = Files.copy(member("snap/db"), home.resolve("older"));
-        run("cluster up --yes");
+        program().runScript("cluster up --yes");
         write("third");
         cluster.close();
         Files.copy(older, member("snap/db"), StandardCopyOption.REPLACE_EXISTING);
@@ -78,14 +78,14 @@ class DamagedDataIT {
         cluster.host("etcd1").services().stop("etcd");
         Path copy = Files.copy(member("snap/db"), home.resolve("db"));
         cluster.host("etcd1").files().delete(member("wal"));
-        assertThat(run("recover").output())
+        assertThat(program().runScript("recover").output())
                 .contains("is mounted", "or: recover force-new-cluster")
                 .doesNotContain("data lost");
-        assertThat(run("recover force-new-cluster --yes").status()).isZero();
+        program().scriptSucceeds("recover force-new-cluster --yes");
         assertThat(cluster.missing(keys)).isEmpty();
         long before = write("second");
 
-        Program.Result restored = run("recover restore " + copy + " --yes");
+        Program.Result restored = program().runScript("recover restore " + copy + " --yes");
 
         assertThat(restored.status()).as("%s", restored.error()).isZero();
         assertThat(cluster.missing(keys)).hasSize(20).allMatch(key -> key.startsWith("second"));
@@ -113,7 +113,9 @@ class DamagedDataIT {
         startWithOlderLog(EtcdBinaries.V3_5);
 
         Program.Result status = Waits.await("an answer")
-                .until(() -> run("status"), result -> result.output().contains(", leader, "));
+                .until(
+                        () -> program().runScript("status"),
+                        result -> result.output().contains(", leader, "));
 
         assertThat(status.output())
                 .contains("blocker: writes hang", "next: recover")
@@ -156,10 +158,12 @@ class DamagedDataIT {
                     .isTrue();
         }
         String add = "member add l%1$d --learner --peer-urls https://127.0.0.1:%1$d --yes;";
-        assertThat(run(add.formatted(1) + add.formatted(2) + "member list").output())
+        assertThat(program()
+                        .runScript(add.formatted(1) + add.formatted(2) + "member list")
+                        .output())
                 .contains("127.0.0.1:1", "127.0.0.1:2");
 
-        Program.Result rescued = run("recover force-new-cluster --from etcd1 --yes");
+        Program.Result rescued = program().runScript("recover force-new-cluster --from etcd1 --yes");
 
         assertThat(rescued.status()).as("%s", rescued.error()).isZero();
         assertThat(cluster.missing(keys)).isEmpty();
@@ -168,7 +172,7 @@ class DamagedDataIT {
     private void start(String version) {
         cluster = LocalCluster.of(home, 1).running(version);
         cluster.up();
-        assertThat(run("cluster up lab --yes").status()).isZero();
+        program().scriptSucceeds("cluster up lab --yes");
     }
 
     /** Returns the last revision. */
@@ -198,16 +202,16 @@ class DamagedDataIT {
     }
 
     private void followAdvice(String source) {
-        String said = run("recover").output();
+        String said = program().runScript("recover").output();
         assertThat(said).contains("no member can start", "do: recover force-new-cluster", source);
 
-        Program.Result repaired = run("recover force-new-cluster --yes; recover");
+        Program.Result repaired = program().runScript("recover force-new-cluster --yes; recover");
 
         assertThat(repaired.output()).as("%s", repaired.error()).contains("lab: healthy");
         assertThat(cluster.missing(keys)).isEmpty();
     }
 
-    private Program.Result run(String lines) {
-        return new Program(home).findingEtcd().run("-c", lines);
+    private Program program() {
+        return new Program(home).findingEtcd();
     }
 }

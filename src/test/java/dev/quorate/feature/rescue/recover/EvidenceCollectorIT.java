@@ -10,6 +10,7 @@ import dev.quorate.session.QuorateHome;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.SizeLog;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.StartedCluster;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.TestCertificates;
@@ -18,8 +19,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,18 +30,8 @@ class EvidenceCollectorIT {
     @TempDir
     private static Path directory;
 
+    @StartedCluster
     private static LocalCluster cluster;
-
-    @BeforeAll
-    static void start() {
-        cluster = LocalCluster.of(directory, 3);
-        cluster.up();
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
-    }
 
     @Test
     void followsAClusterFromHealthToTheLossOfItsData() throws Exception {

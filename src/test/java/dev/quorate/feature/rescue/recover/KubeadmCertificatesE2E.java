@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,9 @@ class KubeadmCertificatesE2E {
     @TempDir
     private static Path home;
 
+    @AutoClose
     private static AdoptedNodes cluster;
+
     private static KubernetesNodes nodes;
     private static HostedCluster console;
 
@@ -35,13 +37,6 @@ class KubeadmCertificatesE2E {
         cluster = new AdoptedNodes(home);
         nodes = cluster.nodes();
         console = cluster.console();
-    }
-
-    @AfterAll
-    static void powerOff() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     @Test

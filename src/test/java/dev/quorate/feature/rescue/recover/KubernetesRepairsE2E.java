@@ -3,7 +3,7 @@ package dev.quorate.feature.rescue.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.BuiltProgram;
-import dev.quorate.testing.Waits;
+import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.hosts.AdoptedNodes;
 import dev.quorate.testing.hosts.HostedCluster;
 import dev.quorate.testing.hosts.KubernetesNodes;
@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,9 @@ class KubernetesRepairsE2E {
     @TempDir
     private static Path home;
 
+    @AutoClose
     private static AdoptedNodes cluster;
+
     private static KubernetesNodes nodes;
     private static HostedCluster console;
 
@@ -47,13 +49,6 @@ class KubernetesRepairsE2E {
         cluster = new AdoptedNodes(home);
         nodes = cluster.nodes();
         console = cluster.console();
-    }
-
-    @AfterAll
-    static void powerOff() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     @Test
@@ -139,7 +134,8 @@ class KubernetesRepairsE2E {
         Path stopped = nodes.file("etcd1", "/etc/kubernetes/quorate-stopped/kube-apiserver.yaml");
         Process running = new BuiltProgram(home).start(home.resolve("out"), home.resolve("error"), line);
         try {
-            Waits.await("the manifest is moved away")
+            new LoggedProcess(running, home.resolve("error"))
+                    .await("the manifest is moved away")
                     .atMost(Duration.ofMinutes(4))
                     .until(() -> Files.exists(stopped));
         } finally {

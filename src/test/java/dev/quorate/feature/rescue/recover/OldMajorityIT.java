@@ -12,6 +12,7 @@ import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.change.home.JoinedMembers;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.etcd.IndependentClient;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
@@ -36,32 +37,35 @@ class OldMajorityIT {
     void allCommandsNameTheSplitAndTheAdviceKeepsTheRescuedCluster() throws Exception {
         try (LocalCluster cluster = LocalCluster.of(home, 3)) {
             cluster.up();
-            run("cluster up lab --yes; put kept 1; put /registry/masterleases/192.0.2.1 1");
+            program().runScript("cluster up lab --yes; put kept 1; put /registry/masterleases/192.0.2.1 1");
             Shell.run(home, List.of("cp", "-a", "clusters/lab/journal", "journal-before"));
             for (String member : List.of("etcd1", "etcd2", "etcd3")) {
                 cluster.host(member).services().kill("etcd");
             }
-            assertThat(run("recover force-new-cluster --without etcd2 --without etcd3 --yes; put rescued 1")
+            assertThat(program()
+                            .runScript("recover force-new-cluster --without etcd2 --without etcd3 --yes; put rescued 1")
                             .error())
                     .anyMatch(line -> line.contains("they form the old cluster again"))
                     .anyMatch(line -> line.contains("restart the API server at 192.0.2.1"));
             cluster.host("etcd2").services().start("etcd");
             cluster.host("etcd3").services().start("etcd");
             await().atMost(Duration.ofSeconds(60))
-                    .until(() -> run("recover").output().contains(": etcd2, etcd3, revision"));
+                    .until(() -> program().runScript("recover").output().contains(": etcd2, etcd3, revision"));
 
             for (String command : List.of("status", "doctor --period 1ms --no-hosts", "recover")) {
-                Program.Result result = run(command);
+                Program.Result result = program().runScript(command);
                 assertThat(result.output()).as(command).contains("different clusters");
                 assertThat(result.status()).as(command).isEqualTo(1);
             }
-            assertThat(run("recover").output()).contains("etcd1, serves", "etcd2, data of another cluster");
+            assertThat(program().runScript("recover").output())
+                    .contains("etcd1, serves", "etcd2, data of another cluster");
             assertStatusShowsTheRescuedCluster(cluster);
             assertSessionsUseOnlyTheRescuedCluster(cluster);
             assertAnotherOperatorLearnsOfTheRecovery(cluster);
             follow("do: (recover fence.*)", "$1 --yes");
             try (Stream<Path> saved = Files.list(home.resolve("clusters/lab/stray"))) {
-                assertThat(run("snapshot diff "
+                assertThat(program()
+                                .runScript("snapshot diff "
                                         + saved.filter(file -> file.toString().endsWith(".db"))
                                                 .findFirst()
                                                 .orElseThrow())
@@ -69,15 +73,15 @@ class OldMajorityIT {
                         .contains("stray-key", "rescued");
             }
             cluster.host("etcd1").services().stop("etcd");
-            assertThat(run("recover").output())
+            assertThat(program().runScript("recover").output())
                     .contains("etcd1, stopped", "etcd2, data of another cluster", "do: cluster up");
             cluster.host("etcd1").services().start("etcd");
             await().atMost(Duration.ofSeconds(60))
-                    .until(() -> run("recover").output().contains("etcd1, serves"));
+                    .until(() -> program().runScript("recover").output().contains("etcd1, serves"));
             follow("do: (.*)", "$1 --yes");
             follow("do: (.*)", "$1 --yes");
 
-            assertThat(run("recover").output()).contains("lab: healthy");
+            assertThat(program().runScript("recover").output()).contains("lab: healthy");
             assertThat(cluster.missing(List.of("kept", "rescued", "later"))).isEmpty();
         }
     }
@@ -88,25 +92,27 @@ class OldMajorityIT {
     void aSessionWithAPasswordSeesBothClusters() throws Exception {
         try (LocalCluster cluster = LocalCluster.of(home, 3)) {
             cluster.up();
-            run(
-                    "cluster up lab --yes;" + "put kept 1;".repeat(30)
-                            + "user add root --new-user-password pw; user grant-role root root; auth enable --yes --user root:pw");
+            program()
+                    .runScript(
+                            "cluster up lab --yes;" + "put kept 1;".repeat(30)
+                                    + "user add root --new-user-password pw; user grant-role root root; auth enable --yes --user root:pw");
             for (String member : List.of("etcd1", "etcd2", "etcd3")) {
                 cluster.host(member).services().kill("etcd");
             }
-            run("recover force-new-cluster --without etcd2 --without etcd3 --yes");
+            program().runScript("recover force-new-cluster --without etcd2 --without etcd3 --yes");
             cluster.host("etcd2").services().start("etcd");
             cluster.host("etcd3").services().start("etcd");
             await().atMost(Duration.ofSeconds(60))
-                    .until(() -> run("get kept --user root:pw --context lab --endpoints "
+                    .until(() -> program()
+                                    .runScript("get kept --user root:pw --context lab --endpoints "
                                             + cluster.settings().endpoints().getLast())
                                     .status()
                             == 0);
 
-            Program.Result result = run("set user root:pw; put rescued 1; get rescued; status");
+            Program.Result result = program().runScript("set user root:pw; put rescued 1; get rescued; status");
 
             assertThat(result.output()).contains("OK", "rescued", "different clusters");
-            assertThat(run("recover --user root:pw").output()).contains("do: recover fence");
+            assertThat(program().runScript("recover --user root:pw").output()).contains("do: recover fence");
         }
     }
 
@@ -115,42 +121,40 @@ class OldMajorityIT {
     void fencingFailsWhileAMemberRunsOutsideItsService() throws Exception {
         try (LocalCluster cluster = LocalCluster.of(home, 3)) {
             cluster.up();
-            run("cluster up lab --yes");
+            program().runScript("cluster up lab --yes");
             for (String member : List.of("etcd1", "etcd2", "etcd3")) {
                 cluster.host(member).services().kill("etcd");
             }
-            run("recover force-new-cluster --without etcd2 --without etcd3 --yes");
-            List<Process> byHand = List.of(startByHand(cluster, "etcd2"), startByHand(cluster, "etcd3"));
+            program().runScript("recover force-new-cluster --without etcd2 --without etcd3 --yes");
+            List<LoggedProcess> byHand = List.of(startByHand(cluster, "etcd2"), startByHand(cluster, "etcd3"));
             try {
-                await().atMost(Duration.ofSeconds(60))
-                        .until(() -> run("status").output().contains("different clusters"));
+                LoggedProcess.await("two clusters", byHand)
+                        .until(() -> program().runScript("status").output().contains("different clusters"));
 
-                Program.Result fence = run("recover fence --yes");
+                Program.Result fence = program().runScript("recover fence --yes");
 
                 assertThat(fence.status()).isEqualTo(1);
                 assertThat(fence.output() + fence.error()).contains("etcd2 still answers");
 
-                for (Process process : byHand) {
-                    new ProcessBuilder("kill", "-STOP", Long.toString(process.pid()))
-                            .start()
-                            .waitFor();
+                for (LoggedProcess member : byHand) {
+                    Shell.run(
+                            home,
+                            List.of("sh", "-c", "kill -STOP " + member.process().pid()));
                 }
-                Program.Result silent = run("recover fence --yes");
+                Program.Result silent = program().runScript("recover fence --yes");
 
                 assertThat(silent.output() + silent.error()).contains("still accepts connections");
             } finally {
-                byHand.forEach(process -> process.destroyForcibly().onExit().join());
+                byHand.forEach(
+                        member -> member.process().destroyForcibly().onExit().join());
             }
-            assertThat(run("recover fence --yes").status()).isZero();
+            program().scriptSucceeds("recover fence --yes");
         }
     }
 
-    private static Process startByHand(LocalCluster cluster, String member) throws IOException {
-        return new ProcessBuilder(
-                        "sh", cluster.host(member).root().resolve("start").toString())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+    private LoggedProcess startByHand(LocalCluster cluster, String member) throws IOException {
+        Path script = cluster.host(member).root().resolve("start");
+        return LoggedProcess.start(new ProcessBuilder("sh", script.toString()), home.resolve(member + ".log"));
     }
 
     /** The old cluster answers first. */
@@ -173,17 +177,26 @@ class OldMajorityIT {
         }
         String oldFirst = " --context lab --endpoints %s,%s,%s".formatted(all.get(1), all.get(2), all.get(0));
 
-        assertThat(run("put later 1" + oldFirst + "; get rescued --keys-only" + oldFirst)
+        assertThat(program()
+                        .runScript("put later 1" + oldFirst + "; get rescued --keys-only" + oldFirst)
                         .output())
                 .contains("OK", "rescued");
-        assertThat(run("put refused 1 --context lab --endpoints " + all.get(1)).error())
+        assertThat(program()
+                        .runScript("put refused 1 --context lab --endpoints " + all.get(1))
+                        .error())
                 .anyMatch(line -> line.contains("belongs to the old cluster"));
-        assertThat(run("status --context lab --endpoints " + all.get(1)).status())
+        assertThat(program()
+                        .runScript("status --context lab --endpoints " + all.get(1))
+                        .status())
                 .isOne();
-        assertThat(run("get stray-key --context lab --endpoints " + all.get(1)).output())
+        assertThat(program()
+                        .runScript("get stray-key --context lab --endpoints " + all.get(1))
+                        .output())
                 .contains("stray-key");
         assertThat(IndependentClient.missing(old, List.of("later", "refused"))).containsExactly("later", "refused");
-        assertThat(run("snapshot save " + home.resolve("saved.db")).error())
+        assertThat(program()
+                        .runScript("snapshot save " + home.resolve("saved.db"))
+                        .error())
                 .anyMatch(line -> line.contains("saving a snapshot from etcd1"));
     }
 
@@ -191,19 +204,19 @@ class OldMajorityIT {
     private void assertAnotherOperatorLearnsOfTheRecovery(LocalCluster cluster) {
         Shell.run(home, List.of("sh", "-c", "rm -r clusters/lab/journal && mv journal-before clusters/lab/journal"));
 
-        Program.Result up = run("cluster up lab --dry-run");
+        Program.Result up = program().runScript("cluster up lab --dry-run");
         assertThat(up.output() + up.error()).contains("has left out etcd2");
-        assertThat(run("recover").output()).contains("do: recover fence");
+        assertThat(program().runScript("recover").output()).contains("do: recover fence");
         assertThat(JoinedMembers.of(cluster.known().home()).names()).containsExactly("etcd1");
     }
 
     private void follow(String advice, String line) {
-        String said = run("recover").output();
-        Program.Result result = run(said.replaceFirst("(?s:.*?)" + advice + "(?s:.*)", line));
+        String said = program().runScript("recover").output();
+        Program.Result result = program().runScript(said.replaceFirst("(?s:.*?)" + advice + "(?s:.*)", line));
         assertThat(result.status()).as("%s%s", said, result.error()).isZero();
     }
 
-    private Program.Result run(String lines) {
-        return new Program(home).findingEtcd().run("-c", lines);
+    private Program program() {
+        return new Program(home).findingEtcd();
     }
 }

@@ -23,11 +23,12 @@ class OlderRevisionIT {
         try (LocalCluster cluster = LocalCluster.of(home, 1)) {
             cluster.up();
             Node node = cluster.layout("etcd1").node();
-            run("cluster up lab --yes;" + "put early 1;".repeat(10));
+            program().runScript("cluster up lab --yes;" + "put early 1;".repeat(10));
             Shell.run(node.dataDirectory(), List.of("cp", "-a", "member", "../earlier"));
             String stranger =
                     "https://" + cluster.settings().endpoints().getFirst().host() + ":1";
-            assertThat(run("put late 1;".repeat(5) + "status; status --context lab --endpoints "
+            assertThat(program()
+                            .runScript("put late 1;".repeat(5) + "status; status --context lab --endpoints "
                                     + cluster.settings().endpoints().getFirst() + "," + stranger)
                             .error())
                     .singleElement()
@@ -37,16 +38,18 @@ class OlderRevisionIT {
             node.host().services().kill(node.service());
             Shell.run(node.dataDirectory(), List.of("sh", "-c", "rm -r member && mv ../earlier member"));
 
-            assertThat(run("recover").output()).contains("do: recover force-new-cluster --from etcd1");
-            assertThat(run("cluster up lab --yes").output()).contains("data lost");
-            assertThat(run("snapshot save " + home.resolve("a.db")).error())
+            assertThat(program().runScript("recover").output()).contains("do: recover force-new-cluster --from etcd1");
+            assertThat(program().runScript("cluster up lab --yes").output()).contains("data lost");
+            assertThat(program()
+                            .runScript("snapshot save " + home.resolve("a.db"))
+                            .error())
                     .anyMatch(note -> note.contains("so data may be lost"));
-            assertThat(run("status").status()).isEqualTo(1);
-            assertThat(run("recover").output()).contains("lab: data lost");
+            assertThat(program().runScript("status").status()).isEqualTo(1);
+            assertThat(program().runScript("recover").output()).contains("lab: data lost");
         }
     }
 
-    private Program.Result run(String lines) {
-        return new Program(home).findingEtcd().run("-c", lines);
+    private Program program() {
+        return new Program(home).findingEtcd();
     }
 }

@@ -56,7 +56,7 @@ class OneDiagnosisIT {
         assertThat(all.agreeOn("stopped", "blocker")).containsExactly("cluster up", "member replace etcd3");
         kill("etcd1");
         assertThat(all.agreeOn("stopped", "blocker")).containsExactly("cluster up", "member replace etcd3");
-        all.run("cluster up --yes");
+        all.program().runScript("cluster up --yes");
         follow(all.agreeOn("degraded", "warning"));
 
         addMemberThatNeverStarts();
@@ -75,7 +75,7 @@ class OneDiagnosisIT {
 
         List<String> steps = all.agreeOn("quorum-lost", "blocker");
 
-        assertThat(all.run("doctor --period 1ms").output()).doesNotContain("member remove");
+        assertThat(all.program().runScript("doctor --period 1ms").output()).doesNotContain("member remove");
         follow(steps);
     }
 
@@ -97,7 +97,7 @@ class OneDiagnosisIT {
         Path database = data("etcd2").resolve("snap/db");
         String bytes = Files.readString(database, StandardCharsets.ISO_8859_1);
         Files.writeString(database, bytes.replace(VALUE, VALUE.replace('a', 'b')), StandardCharsets.ISO_8859_1);
-        assertThat(all.run("cluster up --yes").status()).isEqualTo(1);
+        assertThat(all.program().runScript("cluster up --yes").status()).isEqualTo(1);
         assertThat(all.agreeOn("corrupt", "blocker")).containsExactly("recover member etcd2");
         all.type("recover member etcd2 --yes");
         assertThat(all.type("status")).doesNotContain("blocker");
@@ -111,12 +111,12 @@ class OneDiagnosisIT {
         // Nothing that recover reads is wrong, but etcd ends if it cannot delete this.
         Files.createDirectories(data("etcd3").resolve("snap/db.tmp/in-the-way"));
         assertThat(all.agreeOn("degraded", "warning")).containsExactly("cluster up");
-        assertThat(all.run("cluster up --yes").status()).isNotZero();
+        assertThat(all.program().runScript("cluster up --yes").status()).isNotZero();
 
         List<String> steps = all.agreeOn("degraded", "warning");
 
         assertThat(steps).containsExactly("recover member etcd3");
-        assertThat(all.run("recover").output()).contains("'cluster up' failed", "or: cluster up");
+        assertThat(all.program().runScript("recover").output()).contains("'cluster up' failed", "or: cluster up");
         follow(steps);
     }
 

@@ -55,7 +55,7 @@ class RecoverIT {
     static void start() {
         cluster = LocalCluster.of(home, 3).running(System.getProperty("etcd.version", EtcdBinaries.V3_5));
         cluster.up();
-        type("cluster up lab --yes; put kept " + VALUE);
+        program().scriptSucceeds("cluster up lab --yes; put kept " + VALUE);
     }
 
     @AfterAll
@@ -66,11 +66,17 @@ class RecoverIT {
     @Test
     @Order(1)
     void namesAPrefixThatWasDeletedAlthoughMoreKeysWereCreatedSince() {
-        type(IntStream.range(0, 12).mapToObj(n -> "put '/my app/" + n + "' 1; ").collect(Collectors.joining())
-                + "del '/my app/' --prefix --yes; put later 1; compact 3 --yes");
-        type(IntStream.range(0, 20).mapToObj(n -> "put other/" + n + " 1; ").collect(Collectors.joining()));
+        program()
+                .scriptSucceeds(IntStream.range(0, 12)
+                                .mapToObj(n -> "put '/my app/" + n + "' 1; ")
+                                .collect(Collectors.joining())
+                        + "del '/my app/' --prefix --yes; put later 1; compact 3 --yes");
+        program()
+                .scriptSucceeds(IntStream.range(0, 20)
+                        .mapToObj(n -> "put other/" + n + " 1; ")
+                        .collect(Collectors.joining()));
 
-        type(advice("healthy") + " --yes");
+        program().scriptSucceeds(advice("healthy") + " --yes");
 
         assertThat(cluster.missing(List.of("/my app/0", "/my app/11", "later"))).isEmpty();
     }
@@ -79,20 +85,22 @@ class RecoverIT {
     @Order(2)
     void saysHowFarBackItHasSearchedForDeletions() throws Exception {
         String limit = "in the last 1000 revisions only";
-        assertThat(type("recover")).doesNotContain(limit);
+        assertThat(program().scriptSucceeds("recover").output()).doesNotContain(limit);
 
         try (EtcdClient client = cluster.connect()) {
             new ParallelWork(32)
                     .all(Collections.nCopies(1010, PutRequest.of(Bytes.of("busy"), Bytes.of("1"))), client.keys()::put);
         }
 
-        assertThat(type("recover")).contains(limit);
+        assertThat(program().scriptSucceeds("recover").output()).contains(limit);
     }
 
     @Test
     @Order(1)
     void doesNotJudgeTheClusterInUseByOtherEndpoints() {
-        assertThat(run("recover --endpoints https://127.0.0.1:1").output())
+        assertThat(program()
+                        .runScript("recover --endpoints https://127.0.0.1:1")
+                        .output())
                 .contains("127.0.0.1:1: unknown", "do: recover --hosts 127.0.0.1")
                 .doesNotContain("etcd1");
     }
@@ -103,15 +111,15 @@ class RecoverIT {
         Path pki = cluster.known().pki(Clock.systemUTC()).directory();
         Path inUse = Files.move(pki, home.resolve("pki-in-use"));
         try {
-            type("pki init");
+            program().scriptSucceeds("pki init");
 
-            assertThat(run("recover certificates --yes").error())
+            assertThat(program().runScript("recover certificates --yes").error())
                     .anyMatch(line -> line.contains("is not the one in use on etcd1, etcd2, etcd3"));
         } finally {
             Files.move(pki, home.resolve("other-pki"));
             Files.move(inUse, pki);
         }
-        assertThat(type("get kept")).contains(VALUE);
+        assertThat(program().scriptSucceeds("get kept").output()).contains(VALUE);
     }
 
     @ParameterizedTest
@@ -127,7 +135,7 @@ class RecoverIT {
         "runbook quorum, quorum-lost"
     })
     void saysWhatToTypeInstead(String line, String hint) {
-        assertThat(run(line).error()).anyMatch(each -> each.contains(hint));
+        assertThat(program().runScript(line).error()).anyMatch(each -> each.contains(hint));
     }
 
     @ParameterizedTest
@@ -140,16 +148,16 @@ class RecoverIT {
                 database,
                 Files.readString(database, StandardCharsets.ISO_8859_1).replace(VALUE, VALUE.replace('a', 'b')),
                 StandardCharsets.ISO_8859_1);
-        Program.Result started = run(start + " --yes");
+        Program.Result started = program().runScript(start + " --yes");
 
         assertThat(started.status()).isEqualTo(1);
         assertThat(started.error()).anyMatch(line -> line.contains("run, but their data differs"));
-        assertThat(run("status").output()).contains("blocker: a member has damaged data");
-        assertThat(run("recover member etcd1 --yes").error())
+        assertThat(program().runScript("status").output()).contains("blocker: a member has damaged data");
+        assertThat(program().runScript("recover member etcd1 --yes").error())
                 .anyMatch(line -> line.contains("the other members differ"));
-        type(advice("a member has damaged data") + " --yes");
+        program().scriptSucceeds(advice("a member has damaged data") + " --yes");
 
-        assertThat(type("recover; get kept")).contains(VALUE);
+        assertThat(program().scriptSucceeds("recover; get kept").output()).contains(VALUE);
     }
 
     @Test
@@ -158,7 +166,10 @@ class RecoverIT {
         String leader = cluster.state().leader().orElseThrow().name();
         cluster.host(leader).services().kill("etcd");
 
-        assertThat(type("recover member " + leader + " --yes; get kept")).contains(VALUE);
+        assertThat(program()
+                        .scriptSucceeds("recover member " + leader + " --yes; get kept")
+                        .output())
+                .contains(VALUE);
     }
 
     @Test
@@ -174,12 +185,12 @@ class RecoverIT {
                         + "force-new-cluster: true\n");
         host.services().restart("etcd");
         new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofSeconds(1))
-                .until(() -> run("recover").output().contains(id + ": etcd3"));
+                .until(() -> program().runScript("recover").output().contains(id + ": etcd3"));
 
-        assertThat(run("recover").output()).contains(id + ": etcd1, etcd2", id + ": etcd3");
-        type(advice("split: the members belong to different clusters") + " --yes");
+        assertThat(program().runScript("recover").output()).contains(id + ": etcd1, etcd2", id + ": etcd3");
+        program().scriptSucceeds(advice("split: the members belong to different clusters") + " --yes");
 
-        assertThat(type("recover; get kept")).contains("healthy", VALUE);
+        assertThat(program().scriptSucceeds("recover; get kept").output()).contains("healthy", VALUE);
         assertThat(configuration).content().doesNotContain("force-new-cluster");
     }
 
@@ -193,10 +204,12 @@ class RecoverIT {
         Files.writeString(configuration, usual + "force-new-cluster: true\n");
         host.services().restart("etcd");
         new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofSeconds(1))
-                .until(() -> run("recover").output().contains("then: recover member etcd2"));
+                .until(() -> program().runScript("recover").output().contains("then: recover member etcd2"));
         Files.writeString(configuration, usual);
 
-        assertThat(type("recover member etcd1 --yes; recover member etcd2 --yes; recover; get kept"))
+        assertThat(program()
+                        .scriptSucceeds("recover member etcd1 --yes; recover member etcd2 --yes; recover; get kept")
+                        .output())
                 .contains("healthy", VALUE);
     }
 
@@ -205,33 +218,37 @@ class RecoverIT {
     void recommendsTheLineThatContinuesAnInterruptedRestore() throws Exception {
         Path file = home.resolve("my backup.db");
         String line = "recover restore " + Quoting.of(file.toString()) + " --bump-revision 5000";
-        type("snapshot save '" + file + "'");
+        program().scriptSucceeds("snapshot save '" + file + "'");
 
         interrupt(line, "restore snapshot on .*: done");
-        assertThat(type("recover")).contains("lab: healthy", "no data was replaced yet", "only if you still want it");
-        assertThat(run("doctor --period 1ms --no-hosts").output())
+        assertThat(program().scriptSucceeds("recover").output())
+                .contains("lab: healthy", "no data was replaced yet", "only if you still want it");
+        assertThat(program().runScript("doctor --period 1ms --no-hosts").output())
                 .contains("a recovery of this cluster was interrupted");
         for (String note : List.of("stop member on .*: done", "stage .*: replace data", "replace data on .*: done")) {
             interrupt(line, note);
             assertThat(advice("a recovery is not complete")).isEqualTo(line);
         }
-        assertThat(run("status").error()).anyMatch(each -> each.contains("a recovery of this cluster is not complete"));
-        assertThat(run("doctor").error()).anyMatch(each -> each.contains("a recovery is not complete"));
+        assertThat(program().runScript("status").error())
+                .anyMatch(each -> each.contains("a recovery of this cluster is not complete"));
+        assertThat(program().runScript("doctor").error()).anyMatch(each -> each.contains("a recovery is not complete"));
         interrupt(line, "stage .*: verify cluster");
-        type("put since 1");
+        program().scriptSucceeds("put since 1");
         Path moved = Files.move(file, home.resolve("moved.db"));
-        assertThat(type("recover")).contains("cannot be continued").doesNotContain("do: ");
+        assertThat(program().scriptSucceeds("recover").output())
+                .contains("cannot be continued")
+                .doesNotContain("do: ");
         Files.move(moved, file);
-        type(advice("a recovery is not complete") + " --yes");
+        program().scriptSucceeds(advice("a recovery is not complete") + " --yes");
 
         assertThat(cluster.missing(List.of("kept", "since"))).isEmpty();
-        assertThat(type("recover")).doesNotContain("interrupted");
+        assertThat(program().scriptSucceeds("recover").output()).doesNotContain("interrupted");
     }
 
     /** Ends {@code line} in the step that prints a note beginning with {@code pattern}. The other hosts complete that stage. */
     private static void interrupt(String line, String pattern) {
         AtomicBoolean reached = new AtomicBoolean();
-        Program console = console().noting(note -> {
+        Program console = program().noting(note -> {
             if (note.matches(pattern + ".*")) {
                 reached.set(true);
                 throw new IllegalStateException("the console has died");
@@ -249,8 +266,12 @@ class RecoverIT {
         expireAll(past);
         Files.delete(past.authorityKeyFile());
 
-        assertThat(run("recover certificates --yes").error()).anyMatch(line -> line.contains("--new-ca"));
-        assertThat(type("recover certificates --new-ca --yes; get kept")).contains(VALUE);
+        assertThat(program().runScript("recover certificates --yes").error())
+                .anyMatch(line -> line.contains("--new-ca"));
+        assertThat(program()
+                        .scriptSucceeds("recover certificates --new-ca --yes; get kept")
+                        .output())
+                .contains(VALUE);
     }
 
     @Test
@@ -260,7 +281,9 @@ class RecoverIT {
         Certificate before = past.authorityCertificate();
         expireAll(past);
 
-        assertThat(type(advice("certificates have expired") + " --yes; get kept"))
+        assertThat(program()
+                        .scriptSucceeds(advice("certificates have expired") + " --yes; get kept")
+                        .output())
                 .contains(VALUE);
         assertThat(past.authorityHasKeyOf(before)).isTrue();
     }
@@ -268,18 +291,20 @@ class RecoverIT {
     @Test
     @Order(5)
     void letsRootInAgain() {
-        type("user add root:forgotten; user grant-role root root");
+        program().scriptSucceeds("user add root:forgotten; user grant-role root root");
         try (EtcdClient client = cluster.connect()) {
             client.access().enable();
         }
 
-        assertThat(run("recover --user root:guessed").output()).contains("or: recover auth");
+        assertThat(program().runScript("recover --user root:guessed").output()).contains("or: recover auth");
         assertThat(advice("etcd refuses this user")).isEqualTo("recover --user root");
-        type("recover auth --new-password-env NEW --yes");
+        program().scriptSucceeds("recover auth --new-password-env NEW --yes");
 
-        assertThat(type("cluster up --yes --user root:remembered; get kept --user root:remembered"))
+        assertThat(program()
+                        .scriptSucceeds("cluster up --yes --user root:remembered; get kept --user root:remembered")
+                        .output())
                 .contains(VALUE);
-        assertThat(run("get kept").status()).isNotZero();
+        program().scriptFails("get kept");
         assertThat(cluster.known().home().directory()).isDirectoryNotContaining("glob:**.pem");
     }
 
@@ -287,7 +312,9 @@ class RecoverIT {
     @Order(6)
     void restoresTheNewestUndamagedSnapshotWithItsUsersOnANewHost() throws Exception {
         Path damaged = cluster.known().home().directory().resolve("snapshots/damaged.db");
-        assertThat(type("snapshot save --user root:remembered; status --user root:remembered"))
+        assertThat(program()
+                        .scriptSucceeds("snapshot save --user root:remembered; status --user root:remembered")
+                        .output())
                 .containsPattern("last snapshot on this machine: \\w+ ago");
         Files.write(damaged, new byte[4096 + 32]);
         cluster.close();
@@ -297,11 +324,13 @@ class RecoverIT {
         }
         String address = cluster.known().member("etcd1").address() + "9";
 
-        type(advice("data lost") + " --host etcd1=" + address + " --yes");
+        program().scriptSucceeds(advice("data lost") + " --host etcd1=" + address + " --yes");
 
-        assertThat(type("get kept --user root:remembered; endpoint status --user root:remembered"))
+        assertThat(program()
+                        .scriptSucceeds("get kept --user root:remembered; endpoint status --user root:remembered")
+                        .output())
                 .contains(VALUE, address);
-        assertThat(run("get kept").status()).isNotZero();
+        program().scriptFails("get kept");
     }
 
     private static void expireAll(PkiStore past) throws InterruptedException {
@@ -316,7 +345,7 @@ class RecoverIT {
 
     /** The command that {@code recover} recommends. */
     private static String advice(String condition) {
-        String said = run("recover").output();
+        String said = program().runScript("recover").output();
         assertThat(said).contains("lab: " + condition, "do: ");
         return said.lines()
                 .filter(line -> line.startsWith("do: "))
@@ -325,19 +354,7 @@ class RecoverIT {
                 .substring("do: ".length());
     }
 
-    private static String type(String lines) {
-        Program.Result result = run(lines);
-        assertThat(result.status())
-                .as("%s%n%s%s", lines, result.output(), String.join("\n", result.error()))
-                .isZero();
-        return result.output();
-    }
-
-    private static Program.Result run(String lines) {
-        return console().run("-c", lines);
-    }
-
-    private static Program console() {
+    private static Program program() {
         return new Program(home).with("NEW", "remembered").findingEtcd();
     }
 }

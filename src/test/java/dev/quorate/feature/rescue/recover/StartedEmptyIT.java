@@ -35,34 +35,37 @@ class StartedEmptyIT {
     void theKeysComeBackFromTheLastMemberThatHasThemOrElseFromASnapshot() throws Exception {
         cluster = LocalCluster.of(home, 3);
         cluster.up();
-        run("cluster up lab --yes;" + "put kept 1;".repeat(30) + "get kept --endpoints "
-                + cluster.settings().endpoints().getFirst());
+        program()
+                .runScript("cluster up lab --yes;" + "put kept 1;".repeat(30) + "get kept --endpoints "
+                        + cluster.settings().endpoints().getFirst());
 
         cluster.host("etcd1").services().stop("etcd");
         startEmpty("etcd2", "etcd3");
-        assertThat(run("cluster up lab --yes").error())
+        assertThat(program().runScript("cluster up lab --yes").error())
                 .anyMatch(line -> line.contains("etcd1 has writes that the cluster lacks"));
-        Program.Result restart = run("cluster restart lab --member etcd1 --dry-run");
+        Program.Result restart = program().runScript("cluster restart lab --member etcd1 --dry-run");
         assertThat(restart.status()).isNotZero();
         assertThat(restart.output() + restart.error()).contains("etcd1 has writes that the cluster lacks");
         assertThat(cluster.host("etcd1").services().status("etcd").alive()).isFalse();
         followAdvice("recover force-new-cluster --from etcd1");
         startEmpty("etcd1", "etcd2", "etcd3");
         for (String line : List.of("status", "snapshot save " + home.resolve("empty.db"))) {
-            assertThat(run(line).error())
+            assertThat(program().runScript(line).error())
                     .as(line)
                     .anyMatch(note -> note.startsWith("warning: the revision is 1, but was 1000000"));
         }
-        assertThat(run("snapshot list").output()).containsPattern("survivor-\\w+\\.db, [^,]+, , , \\d+, ");
+        assertThat(program().runScript("snapshot list").output())
+                .containsPattern("survivor-\\w+\\.db, [^,]+, , , \\d+, ");
         followAdvice("recover restore survivor-");
     }
 
     private void followAdvice(String beginning) {
-        Program.Result assessed = run("recover");
+        Program.Result assessed = program().runScript("recover");
         assertThat(assessed.status()).isNotZero();
         assertThat(assessed.output()).contains("lab: data lost", "do: " + beginning);
 
-        Program.Result repaired = run(assessed.output().replaceFirst("(?s).*\ndo: ([^\n]+).*", "$1 --yes; recover"));
+        Program.Result repaired =
+                program().runScript(assessed.output().replaceFirst("(?s).*\ndo: ([^\n]+).*", "$1 --yes; recover"));
 
         assertThat(repaired.output()).as("%s", repaired.error()).contains("lab: healthy");
         assertThat(cluster.missing(List.of("kept"))).isEmpty();
@@ -94,7 +97,7 @@ class StartedEmptyIT {
         assertThat(started).isTrue();
     }
 
-    private Program.Result run(String lines) {
-        return new Program(home).findingEtcd().run("-c", lines);
+    private Program program() {
+        return new Program(home).findingEtcd();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.testing.BuiltProgram;
-import dev.quorate.testing.Waits;
+import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.hosts.AdoptedNodes;
 import dev.quorate.testing.hosts.HostedCluster;
 import dev.quorate.testing.hosts.KubernetesNodes;
@@ -168,7 +168,8 @@ class StaticPodRepairsE2E {
         Process replacing = new BuiltProgram(home)
                 .start(home.resolve("out"), home.resolve("error"), "member", "replace", "etcd3", "--yes");
         try {
-            Waits.await("the manifest is moved away")
+            new LoggedProcess(replacing, home.resolve("error"))
+                    .await("the manifest is moved away")
                     .atMost(Duration.ofMinutes(4))
                     .until(() -> Files.exists(nodes.file("etcd3", STOPPED)));
         } finally {

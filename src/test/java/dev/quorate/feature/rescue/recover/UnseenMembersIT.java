@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
@@ -9,6 +10,7 @@ import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,21 +47,19 @@ class UnseenMembersIT {
     void aHealthyClusterBehindAProxy() throws IOException {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
             String address = "127.0.0.1:" + TestPorts.next("127.0.0.1");
-            Process proxy = new ProcessBuilder(
-                            EtcdBinaries.etcd(EtcdBinaries.V3_5).toString(),
-                            "grpc-proxy",
-                            "start",
-                            "--endpoints=" + etcd.server(0).authority(),
-                            "--listen-addr=" + address,
-                            "--advertise-client-url=" + address,
-                            "--data-dir=" + home.resolve("proxy"))
-                    .redirectErrorStream(true)
-                    .redirectOutput(home.resolve("proxy.log").toFile())
-                    .start();
+            var command = new ProcessBuilder(
+                    EtcdBinaries.etcd(EtcdBinaries.V3_5).toString(),
+                    "grpc-proxy",
+                    "start",
+                    "--endpoints=" + etcd.server(0).authority(),
+                    "--listen-addr=" + address,
+                    "--advertise-client-url=" + address,
+                    "--data-dir=" + home.resolve("proxy"));
+            LoggedProcess proxy = LoggedProcess.start(command, home.resolve("proxy.log"));
             try {
-                connectedTo(address).agreeOn("healthy", "none");
+                connectedTo(address, proxy.await("a connection")).agreeOn("healthy", "none");
             } finally {
-                proxy.destroyForcibly();
+                proxy.process().destroyForcibly();
             }
         }
     }
@@ -88,8 +88,12 @@ class UnseenMembersIT {
     }
 
     private AllDiagnoses connectedTo(String endpoint) {
+        return connectedTo(endpoint, Waits.await("a connection"));
+    }
+
+    private AllDiagnoses connectedTo(String endpoint, ConditionFactory connection) {
         AllDiagnoses all = new AllDiagnoses(home);
-        Waits.await("a connection").untilAsserted(() -> all.type("connect " + endpoint + " --save lab; put a b"));
+        connection.untilAsserted(() -> all.type("connect " + endpoint + " --save lab; put a b"));
         return all;
     }
 

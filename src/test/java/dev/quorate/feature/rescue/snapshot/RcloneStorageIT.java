@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.base.failure.OperatorException;
@@ -18,11 +17,11 @@ import dev.quorate.change.snapshot.SnapshotStorage;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.TinyDatabase;
 import dev.quorate.session.QuorateHome;
+import dev.quorate.testing.Tools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,8 +35,7 @@ class RcloneStorageIT {
 
     @Test
     void copiesListsAndDeletesSnapshotsWithTheirManifests() throws Exception {
-        Assumptions.assumeTrue(
-                here.run(ShellCommand.reads("env", "rclone", "version")).succeeded(), "rclone is not installed");
+        Tools.require("rclone");
         QuorateHome home = new QuorateHome(directory.resolve("home"));
         SnapshotStorage bucket = new RcloneStorage(here, ":local:" + directory.resolve("bucket"), home);
         Path file = Files.write(directory.resolve("a [1].db"), TinyDatabase.snapshot());
@@ -63,8 +61,7 @@ class RcloneStorageIT {
 
     @Test
     void namesTheCauseOfAFailureOnce() throws Exception {
-        Assumptions.assumeTrue(
-                here.run(ShellCommand.reads("env", "rclone", "version")).succeeded(), "rclone is not installed");
+        Tools.require("rclone");
         String remote = ":local:" + Files.createFile(directory.resolve("file")).resolve("below");
         RcloneStorage bucket = new RcloneStorage(here, remote, new QuorateHome(directory.resolve("home")));
 

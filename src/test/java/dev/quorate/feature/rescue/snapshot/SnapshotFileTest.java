@@ -8,6 +8,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotStatus;
 import dev.quorate.format.snapshot.TinyDatabase;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.ViewGolden;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -129,13 +129,14 @@ class SnapshotFileTest {
         "zip -q -, is a zip archive, 'unpack it first, and name the snapshot in it: unzip '",
     })
     void callsAPackedFileWhatItIs(String program, String kind, String hint) throws Exception {
+        Tools.require(program.split(" ")[0]);
         Files.write(file, TinyDatabase.snapshot());
         Path packed = directory.resolve("packed");
         Process pack = new ProcessBuilder(
                         "sh", "-c", "cd \"$1\" && exec " + program + " backup.db", "sh", directory.toString())
                 .redirectOutput(packed.toFile())
                 .start();
-        Assumptions.assumeTrue(pack.waitFor() == 0, program + " is not on this machine");
+        assertThat(pack.waitFor()).as(program).isZero();
 
         assertIs(packed, kind, hint + packed);
     }

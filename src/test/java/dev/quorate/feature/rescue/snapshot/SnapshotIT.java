@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
 import dev.quorate.Program.Result;
-import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -41,47 +40,61 @@ class SnapshotIT {
     void savesShowsAndRestoresOnEachVersion(String version) throws Exception {
         etcd = EtcdCluster.of(version).start();
         etcd.awaitVersions();
-        assertThat(run("put", "some/key", "a value").status()).isZero();
-        assertThat(run("put", "some/other", "b").status()).isZero();
-        assertThat(run("put", "some/passing", "c").status()).isZero();
-        assertThat(run("del", "some/passing").status()).isZero();
-        assertThat(run("kv", "history", "some/passing").output()).isEqualTo("4, put, 1, , c\n5, delete, , , \n");
+        connected().succeeds("put", "some/key", "a value");
+        connected().succeeds("put", "some/other", "b");
+        connected().succeeds("put", "some/passing", "c");
+        connected().succeeds("del", "some/passing");
+        assertThat(connected().run("kv", "history", "some/passing").output())
+                .isEqualTo("4, put, 1, , c\n5, delete, , , \n");
         Path file = directory.resolve("backup.db");
         String server = version.compareTo("3.6") < 0 ? "" : "Server version " + version.substring(0, 3) + ".0\n";
 
-        Result saved = run("snapshot", "save", file.toString());
+        Result saved = connected().run("snapshot", "save", file.toString());
 
         assertThat(saved.error()).isEmpty();
         assertThat(saved.output()).isEqualTo("Snapshot saved at " + file + "\n" + server);
         for (String format : List.of("simple", "json", "fields", "table")) {
-            Result status = run("snapshot", "status", file.toString(), "-w", format);
+            Result status = connected().run("snapshot", "status", file.toString(), "-w", format);
             String theirs = etcdutl(version, "snapshot", "status", file.toString(), "-w", format);
             assertThat(borderless(status.output())).isEqualTo(borderless(theirs));
         }
-        assertThat(run("snapshot", "verify", file.toString()).output()).startsWith(file + " is whole: revision 5, ");
-        assertThat(run("snapshot", "ls", file.toString(), "some/").output()).isEqualTo("some/key\nsome/other\n");
-        assertThat(run("snapshot", "inspect", file.toString()).output())
+        assertThat(connected().run("snapshot", "verify", file.toString()).output())
+                .startsWith(file + " is whole: revision 5, ");
+        assertThat(connected().run("snapshot", "ls", file.toString(), "some/").output())
+                .isEqualTo("some/key\nsome/other\n");
+        assertThat(connected().run("snapshot", "inspect", file.toString()).output())
                 .contains("member etcd1: ", "authentication: off", "keys in some/: 2, ");
         for (String release : List.of(EtcdBinaries.V3_5, EtcdBinaries.V3_6)) {
             String counted = etcdutl(release, "snapshot", "status", file.toString(), "-w", "json");
-            assertThat(run("snapshot", "status", file.toString(), "-w", "json", "--compat=" + release.substring(0, 3))
+            assertThat(connected()
+                            .run(
+                                    "snapshot",
+                                    "status",
+                                    file.toString(),
+                                    "-w",
+                                    "json",
+                                    "--compat=" + release.substring(0, 3))
                             .output())
                     .isEqualTo(counted);
         }
-        String keys = run("get", "", "--prefix").output();
-        assertThat(run("snapshot", "get", file.toString(), "", "--prefix").output())
+        String keys = connected().run("get", "", "--prefix").output();
+        assertThat(connected()
+                        .run("snapshot", "get", file.toString(), "", "--prefix")
+                        .output())
                 .isEqualTo(keys);
         etcd.close();
         etcd = EtcdCluster.of(version).before(cluster -> restore(cluster, file)).start();
-        assertThat(run("get", "", "--prefix").output()).isEqualTo(keys).contains("a value");
+        assertThat(connected().run("get", "", "--prefix").output())
+                .isEqualTo(keys)
+                .contains("a value");
     }
 
     @Test
     void restoresThreeMembersThatFormANewClusterWithRevisionsThatNeverGoBack() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
-        run("put", "some/key", "a value");
+        connected().run("put", "some/key", "a value");
         Path file = directory.resolve("backup.db");
-        Result saved = run("snapshot", "save", file.toString());
+        Result saved = connected().run("snapshot", "save", file.toString());
         assertThat(saved.error())
                 .singleElement()
                 .asString()
@@ -93,28 +106,29 @@ class SnapshotIT {
                 .before(cluster -> restore(cluster, file, "--bump-revision=1000", "--mark-compacted"))
                 .start();
 
-        assertThat(run("get", "some/key", "-w", "json").output())
+        assertThat(connected().run("get", "some/key", "-w", "json").output())
                 .contains("\"revision\":1002")
                 .contains("\"count\":1");
-        assertThat(run("get", "some/key", "--rev=1001").error().toString()).contains("has been compacted");
+        assertThat(connected().run("get", "some/key", "--rev=1001").error().toString())
+                .contains("has been compacted");
     }
 
     @Test
     void savesWhileMembersAreDeadAndEndsWhenTheLastDies() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
-        run("put", "some/key", "a value");
+        connected().run("put", "some/key", "a value");
         Path file = directory.resolve("backup.db");
         etcd.server(0).kill();
         etcd.server(1).freeze();
 
-        Result saved = run("snapshot", "save", file.toString());
+        Result saved = connected().run("snapshot", "save", file.toString());
 
         assertThat(saved.output()).isEqualTo("Snapshot saved at " + file + "\n");
         assertThat(saved.error()).anyMatch(line -> line.startsWith("skipping " + endpoint(0)));
         assertThat(saved.error()).anyMatch(line -> line.startsWith("skipping " + endpoint(1)));
         byte[] first = Files.readAllBytes(file);
         etcd.server(2).kill();
-        Result again = run("snapshot", "save", file.toString(), "--dial-timeout=1s");
+        Result again = connected().run("snapshot", "save", file.toString(), "--dial-timeout=1s");
         assertThat(again.status()).isEqualTo(2);
         assertThat(again.output()).isEmpty();
         assertThat(file).hasBinaryContent(first);
@@ -126,29 +140,25 @@ class SnapshotIT {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
         etcd.server(0).freeze();
         Path file = directory.resolve("backup.db");
-        List<Result> results = new ArrayList<>();
-        Thread thread = Thread.ofPlatform().start(() -> {
-            results.add(run("snapshot", "save", file.toString(), "--dial-timeout=30s", "--keepalive-timeout=30s"));
-        });
+        Program.Running save =
+                connected().start("snapshot", "save", file.toString(), "--dial-timeout=30s", "--keepalive-timeout=30s");
         Path part = directory.resolve("backup.db.part");
-        Waits.await("the snapshot has begun").until(() -> Files.exists(part));
+        save.await("the snapshot has begun").until(() -> Files.exists(part));
 
-        thread.interrupt();
-        thread.join(TimeUnit.SECONDS.toMillis(10));
+        save.interrupt();
+        Result result = save.task().get(10, TimeUnit.SECONDS);
 
-        assertThat(results).singleElement().satisfies(result -> {
-            assertThat(result.status()).isEqualTo(5);
-            assertThat(result.output()).isEmpty();
-        });
+        assertThat(result.status()).isEqualTo(5);
+        assertThat(result.output()).isEmpty();
         assertThat(files()).isEmpty();
     }
 
     @Test
     void refusesToRestoreOverDataAndFromADamagedFile() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-        assertThat(run("put", "some/key", "a value").error()).isEmpty();
+        assertThat(connected().run("put", "some/key", "a value").error()).isEmpty();
         String file = directory.resolve("backup.db").toString();
-        assertThat(run("snapshot", "save", file).error()).isEmpty();
+        assertThat(connected().run("snapshot", "save", file).error()).isEmpty();
         Path data = Files.createDirectories(directory.resolve("data"));
         Path kept = Files.writeString(data.resolve("kept"), "content");
         byte[] bytes = Files.readAllBytes(Path.of(file));
@@ -156,11 +166,11 @@ class SnapshotIT {
         String damaged = Files.write(directory.resolve("damaged.db"), bytes).toString();
         String fresh = directory.resolve("fresh").toString();
 
-        Result over = run("snapshot", "restore", file, "--data-dir", data.toString());
-        Result broken = run("snapshot", "restore", damaged, "--data-dir", fresh);
-        Result wrong = run("snapshot", "restore", file, "--data-dir", fresh, "--name", "nobody");
-        Result half = run("snapshot", "restore", file, "--data-dir", fresh, "--bump-revision", "5");
-        Result dry = run("snapshot", "restore", file, "--data-dir", fresh, "--dry-run");
+        Result over = connected().run("snapshot", "restore", file, "--data-dir", data.toString());
+        Result broken = connected().run("snapshot", "restore", damaged, "--data-dir", fresh);
+        Result wrong = connected().run("snapshot", "restore", file, "--data-dir", fresh, "--name", "nobody");
+        Result half = connected().run("snapshot", "restore", file, "--data-dir", fresh, "--bump-revision", "5");
+        Result dry = connected().run("snapshot", "restore", file, "--data-dir", fresh, "--dry-run");
 
         assertThat(over.status()).isEqualTo(1);
         assertThat(over.error().getFirst())
@@ -191,17 +201,13 @@ class SnapshotIT {
         }
     }
 
-    private Result run(String... words) {
-        List<String> line = new ArrayList<>(List.of(words));
-        line.addAll(etcd.etcdctlFlags());
-        return program().run(line.toArray(String[]::new));
+    private Program connected() {
+        return program().withTrailingOptions(etcd.etcdctlFlags());
     }
 
     /** It waits for a busy member longer than usual. */
     private Program program() {
-        return new Program(directory.resolve("home"))
-                .with("ETCDCTL_DIAL_TIMEOUT", "20s")
-                .with("ETCDCTL_COMMAND_TIMEOUT", "20s");
+        return new Program(directory.resolve("home")).withTimeouts("20s", "20s");
     }
 
     /** That of {@code version}, or of the first release that has one. */

@@ -2,8 +2,8 @@ package dev.quorate.model.spec.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quorate.testing.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +67,7 @@ class AnsibleAgreementTest {
 
     @Test
     void readsAnInventoryAsAnsibleDoes() throws IOException, InterruptedException {
+        Tools.require("ansible-inventory");
         Path inventory = Files.writeString(folder.resolve("hosts.ini"), INVENTORY);
         Path list = folder.resolve("list.json");
         var ansible = new ProcessBuilder(
@@ -75,7 +76,6 @@ class AnsibleAgreementTest {
                 .redirectError(folder.resolve("errors").toFile());
         ansible.environment().putAll(Map.of("ANSIBLE_HOME", folder.toString(), "LC_ALL", "C.UTF-8"));
         int status = ansible.start().waitFor();
-        assumeTrue(status != 127, "ansible-inventory is not installed");
 
         Imported own = read(INVENTORY);
 

@@ -48,17 +48,19 @@ class AbortRecoveryIT {
     void putsTheOldDataBackIfTheNewClusterCannotHaveServed() throws Exception {
         RecoveryRecord record = interruptedAfter(StopMember.TITLE);
         new StagedData(cluster.layout("etcd1").node(), record.mark()).replace();
-        assertThat(run("status; get kept").error())
+        assertThat(program().runScript("status; get kept").error())
                 .anyMatch(line -> line.contains("a recovery of this cluster is not complete"));
-        Program.Result up = run("cluster up lab --dry-run");
+        Program.Result up = program().runScript("cluster up lab --dry-run");
         assertThat(up.output() + up.error()).contains("a recovery is not complete");
 
-        assertThat(run("recover abort --yes").error())
+        assertThat(program().runScript("recover abort --yes").error())
                 .anyMatch(line -> line.contains("all members have their old data again"));
 
-        assertThat(run("cluster up lab --yes; recover").output()).contains("lab: healthy");
+        assertThat(program().runScript("cluster up lab --yes; recover").output())
+                .contains("lab: healthy");
         assertThat(cluster.missing(List.of("kept", "later"))).isEmpty();
-        assertThat(run("recover abort --yes").error()).anyMatch(line -> line.contains("no unfinished recovery"));
+        assertThat(program().runScript("recover abort --yes").error())
+                .anyMatch(line -> line.contains("no unfinished recovery"));
     }
 
     @Test
@@ -76,7 +78,9 @@ class AbortRecoveryIT {
         }
 
         await().atMost(Duration.ofSeconds(60)).until(() -> !Node.states(nodes).contains(ServiceStatus.State.RUNNING));
-        assertThat(run("recover abort --yes; cluster up lab --yes; recover").output())
+        assertThat(program()
+                        .runScript("recover abort --yes; cluster up lab --yes; recover")
+                        .output())
                 .contains("lab: healthy");
         assertThat(cluster.missing(List.of("kept", "later"))).isEmpty();
     }
@@ -86,9 +90,11 @@ class AbortRecoveryIT {
     void keepsTheNewDataOfAMajority() throws Exception {
         interruptedAfter(ReplaceData.TITLE);
 
-        assertThat(run("recover abort --yes").error()).anyMatch(line -> line.contains("a majority has the new data"));
+        assertThat(program().runScript("recover abort --yes").error())
+                .anyMatch(line -> line.contains("a majority has the new data"));
 
-        assertThat(run("cluster up lab --yes; recover").output()).contains("lab: healthy");
+        assertThat(program().runScript("cluster up lab --yes; recover").output())
+                .contains("lab: healthy");
         assertThat(cluster.missing(List.of("kept", "later"))).containsExactly("later");
     }
 
@@ -97,7 +103,7 @@ class AbortRecoveryIT {
         cluster = LocalCluster.of(home, 3);
         cluster.up();
         Path file = home.resolve("backup.db");
-        run("cluster up lab --yes; put kept 1; snapshot save " + file + "; put later 1");
+        program().runScript("cluster up lab --yes; put kept 1; snapshot save " + file + "; put later 1");
         for (String member : List.of("etcd1", "etcd2", "etcd3")) {
             cluster.allowEmptyStart(member);
         }
@@ -116,7 +122,7 @@ class AbortRecoveryIT {
         return RecoveryRecord.read(cluster.known().home()).orElseThrow();
     }
 
-    private Program.Result run(String lines) {
-        return new Program(home).findingEtcd().run("-c", lines);
+    private Program program() {
+        return new Program(home).findingEtcd();
     }
 }

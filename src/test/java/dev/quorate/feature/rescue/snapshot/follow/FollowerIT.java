@@ -45,17 +45,20 @@ class FollowerIT {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
         try (RunningFollower follower = follower()) {
             follower.awaitRevision(put("a", "1"));
-            assertThat(run("snapshot", "follow", place.toString()).error().getFirst())
+            assertThat(program()
+                            .run("snapshot", "follow", place.toString())
+                            .error()
+                            .getFirst())
                     .contains("another follower is writing to " + place);
-            assertThat(run("status").output())
+            assertThat(program().run("status").output())
                     .containsPattern("continuous backup in \\S+: complete until \\d+s ago, revision 2");
             assertThat(follower.stop()).contains("stopped after revision 2");
         }
-        assertThat(run("status").status()).isEqualTo(1);
-        assertThat(run("doctor", "--period=1ms").output())
+        assertThat(program().run("status").status()).isEqualTo(1);
+        assertThat(program().run("doctor", "--period=1ms").output())
                 .contains("blocker: continuous backup in " + place + ": the follower was stopped");
-        run("snapshot", "follow", "--forget", place.toString());
-        assertThat(run("status").status()).isZero();
+        program().run("snapshot", "follow", "--forget", place.toString());
+        program().succeeds("status");
         put("b", "2");
         try (RunningFollower follower = follower()) {
             follower.awaitRevision(3);
@@ -63,20 +66,21 @@ class FollowerIT {
         }
         put("c", "3");
         Instant inGap = Instant.now();
-        run("compaction", Long.toString(put("d", "4")));
+        program().run("compaction", Long.toString(put("d", "4")));
 
         try (RunningFollower follower = follower()) {
             follower.awaitRevision(put("e", "5"));
             assertThat(follower.stop()).contains("the backup has a gap: revisions up to 5 were compacted");
         }
 
-        assertThat(run("snapshot", "list", place.toString()).output())
+        assertThat(program().run("snapshot", "list", place.toString()).output())
                 .containsSubsequence("revisions 1 to 3", "gap: revisions up to 5 were compacted", "revisions 5 to 6");
-        assertThat(run("snapshot", "drill", place.toString(), "--at", inGap.toString())
+        assertThat(program()
+                        .run("snapshot", "drill", place.toString(), "--at", inGap.toString())
                         .error()
                         .getFirst())
                 .containsSubsequence("has a gap at", "revision 3", "revision 5");
-        assertThat(run("snapshot", "drill", place.toString()).output())
+        assertThat(program().run("snapshot", "drill", place.toString()).output())
                 .contains("restored, 5, ", "passed", "revision 6");
         try (Stream<Path> files = Files.list(place)) {
             assertThat(files)
@@ -105,7 +109,7 @@ class FollowerIT {
                     .contains("warning: no changes are saved")
                     .doesNotContain("gap");
         }
-        assertThat(run("snapshot", "verify", place.toString()).output())
+        assertThat(program().run("snapshot", "verify", place.toString()).output())
                 .hasLineCount(1)
                 .contains("1 to 5");
     }
@@ -150,19 +154,19 @@ class FollowerIT {
                 .members(3)
                 .with("--auth-token-ttl=1", "--bcrypt-cost=4")
                 .start();
-        run("user", "add", "root:secret");
-        run("user", "grant-role", "root", "root");
-        assertThat(run("auth", "enable").status()).isZero();
+        program().run("user", "add", "root:secret");
+        program().run("user", "grant-role", "root", "root");
+        program().succeeds("auth", "enable");
         String login = "--user=root:secret";
         try (RunningFollower follower = follower(login)) {
             for (int member = 0; member < 3; member++) {
                 etcd.server(member).kill();
                 Waits.await("a write")
-                        .until(() -> run("put", "key", "value", login).status() == 0);
+                        .until(() -> program().run("put", "key", "value", login).status() == 0);
                 etcd.server(member).start();
                 etcd.server(member).awaitHealthy();
             }
-            run("user", "add", "later:secret", login);
+            program().run("user", "add", "later:secret", login);
             Waits.await("a snapshot with the new user").until(() -> {
                 try (BackupPlace opened = follower.open()) {
                     return SnapshotContents.of(opened.snapshot(opened.latest()).file())
@@ -174,8 +178,10 @@ class FollowerIT {
             });
             assertThat(follower.stop()).doesNotContain("gap");
         }
-        assertThat(run("snapshot", "verify", place.toString()).output()).hasLineCount(1);
-        assertThat(run("snapshot", "drill", place.toString()).output()).contains("restored, 1, ", "passed");
+        assertThat(program().run("snapshot", "verify", place.toString()).output())
+                .hasLineCount(1);
+        assertThat(program().run("snapshot", "drill", place.toString()).output())
+                .contains("restored, 1, ", "passed");
     }
 
     private RunningFollower follower(String... more) {
@@ -191,9 +197,7 @@ class FollowerIT {
         }
     }
 
-    private Program.Result run(String... words) {
-        return RunningFollower.program(directory.resolve("home"))
-                .run(Stream.concat(Stream.of(words), etcd.etcdctlFlags().stream())
-                        .toArray(String[]::new));
+    private Program program() {
+        return RunningFollower.program(directory.resolve("home")).withTrailingOptions(etcd.etcdctlFlags());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.S3Server;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.Shell;
@@ -128,7 +129,7 @@ class FollowerOnHostIT {
 
     /** Starts MinIO on the loopback address of the host, and returns the configuration of rclone for it. */
     private Path startS3() throws IOException {
-        for (Path program : List.of(S3Server.program(), Path.of("/usr/bin/rclone"))) {
+        for (Path program : List.of(S3Server.program(), Tools.require("rclone"))) {
             Files.copy(
                     program,
                     cluster.hosts().disk("etcd1").resolve("usr/bin").resolve(program.getFileName()),

@@ -1,9 +1,7 @@
 package dev.quorate.feature.rescue.snapshot.follow;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.quorate.testing.BuiltProgram;
-import dev.quorate.testing.Waits;
+import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.etcd.EtcdCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,10 +27,9 @@ final class FollowerProcess implements AutoCloseable {
     }
 
     void await(String message) {
-        Waits.await(message).until(() -> {
-            assertThat(process.isAlive()).as(Files.readString(messages)).isTrue();
-            return Files.readString(messages).contains(message);
-        });
+        new LoggedProcess(process, messages)
+                .await(message)
+                .until(() -> Files.readString(messages).contains(message));
     }
 
     /** The most memory that it has had, in bytes. */

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -58,17 +57,19 @@ class FullPlaceIT {
             put("cut short");
             follower.awaitNote(FULL);
             put("meanwhile");
-            assertThat(run("snapshot", "drill", place.toString()).output()).contains("passed", "revision 2");
+            assertThat(program().run("snapshot", "drill", place.toString()).output())
+                    .contains("passed", "revision 2");
             Files.delete(filler);
 
             follower.awaitRevision(put("after"));
 
             assertThat(follower.stop()).doesNotContain("gap");
         }
-        assertThat(run("snapshot", "verify", place.toString()).output())
+        assertThat(program().run("snapshot", "verify", place.toString()).output())
                 .hasLineCount(1)
                 .contains("1 to 5");
-        assertThat(run("snapshot", "drill", place.toString()).output()).contains("passed", "revision 5");
+        assertThat(program().run("snapshot", "drill", place.toString()).output())
+                .contains("passed", "revision 5");
     }
 
     @Test
@@ -79,13 +80,13 @@ class FullPlaceIT {
             put("cut short");
             follower.awaitNote(FULL);
             put("lost");
-            run("compaction", Long.toString(put("compacted")));
+            program().run("compaction", Long.toString(put("compacted")));
             follower.awaitNote("gap");
             Files.delete(filler);
 
             follower.awaitRevision(put("after"));
         }
-        assertThat(run("snapshot", "list", place.toString()).output())
+        assertThat(program().run("snapshot", "list", place.toString()).output())
                 .containsSubsequence("revisions 1 to 2", "gap: revisions up to 5 were compacted", " to 6");
     }
 
@@ -93,7 +94,7 @@ class FullPlaceIT {
     void refusesToBeginAndLeavesNoBackup() throws Exception {
         fill();
 
-        Program.Result result = run("snapshot", "follow", place.toString());
+        Program.Result result = program().run("snapshot", "follow", place.toString());
 
         assertThat(result.status()).isNotZero();
         assertThat(String.join("\n", result.error())).contains(place.toString(), FULL);
@@ -119,9 +120,7 @@ class FullPlaceIT {
         return new RunningFollower(directory.resolve("home"), new LocalStorage(place), etcd.etcdctlFlags());
     }
 
-    private Program.Result run(String... words) {
-        return RunningFollower.program(directory.resolve("home"))
-                .run(Stream.concat(Stream.of(words), etcd.etcdctlFlags().stream())
-                        .toArray(String[]::new));
+    private Program program() {
+        return RunningFollower.program(directory.resolve("home")).withTrailingOptions(etcd.etcdctlFlags());
     }
 }

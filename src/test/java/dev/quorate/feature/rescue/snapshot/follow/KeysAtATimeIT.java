@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.snapshot.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.Program;
 import dev.quorate.Program.Result;
 import dev.quorate.change.snapshot.LocalStorage;
 import dev.quorate.testing.Waits;
@@ -10,6 +11,7 @@ import dev.quorate.testing.etcd.EtcdCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,24 +55,30 @@ class KeysAtATimeIT {
         }
         String[] changes = {"- /followed/a = right", "+ /followed/a = wrong", "- /followed/b = 'deleted later'"};
 
-        Result fromHistory = run("kv", "diff", at, "/followed/");
-        run("compaction", "--keep", "1", "--yes");
-        Result fromBackup = run("kv", "diff", at, "/followed/");
+        Result fromHistory = program(home).run("kv", "diff", at, "/followed/");
+        program(home).run("compaction", "--keep", "1", "--yes");
+        Result fromBackup = program(home).run("kv", "diff", at, "/followed/");
 
         assertThat(fromHistory.output().lines()).containsExactly(changes);
         assertThat(fromHistory.error()).singleElement().asString().startsWith("revision " + revision + ", as of ");
         assertThat(fromBackup.output().lines()).containsExactly(changes);
-        assertThat(run("snapshot", "ls", place.toString(), "/followed/", at).output())
+        assertThat(program(home)
+                        .run("snapshot", "ls", place.toString(), "/followed/", at)
+                        .output())
                 .contains("/followed/b");
-        assertThat(run("snapshot", "ls", place.toString(), "/followed/").output())
+        assertThat(program(home)
+                        .run("snapshot", "ls", place.toString(), "/followed/")
+                        .output())
                 .doesNotContain("/followed/b");
-        assertThat(run("snapshot", "get", place.toString(), "/followed/a", at).output())
+        assertThat(program(home)
+                        .run("snapshot", "get", place.toString(), "/followed/a", at)
+                        .output())
                 .isEqualTo("/followed/a\nright\n");
-        assertThat(run("snapshot", "put-back", place.toString(), "/followed/b", at, "--yes")
-                        .status())
-                .isZero();
+        program(home).succeeds("snapshot", "put-back", place.toString(), "/followed/b", at, "--yes");
         assertThat(values("/followed/")).isEqualTo("wrong\ndeleted later\n");
-        assertThat(run("kv", "revert", "/followed/", "--prefix", at, "--yes").output())
+        assertThat(program(home)
+                        .run("kv", "revert", "/followed/", "--prefix", at, "--yes")
+                        .output())
                 .isEqualTo("1 key changed\n");
         assertThat(values("/followed/")).isEqualTo("right\ndeleted later\n");
         try (Stream<Path> left = Files.walk(home)) {
@@ -81,15 +89,15 @@ class KeysAtATimeIT {
     @Test
     void withoutABackupItGoesByTheRevisionsSeenAndSaysHowExactThatIs() {
         String tooEarly = "--at=" + Instant.now();
-        long first = revision(run("put", "/seen/a", "1", "-w", "json"));
+        long first = revision(program(home).run("put", "/seen/a", "1", "-w", "json"));
         String exact = "--at=" + Instant.now();
-        long second = revision(run("put", "/seen/a", "2", "-w", "json"));
+        long second = revision(program(home).run("put", "/seen/a", "2", "-w", "json"));
         other("put", "/seen/b", "before");
         String doubtful = "--at=" + Instant.now();
         other("put", "/seen/b", "after");
 
-        Result between = run("kv", "diff", exact, doubtful, "/seen/");
-        Result unknown = run("kv", "revert", "/seen/a", tooEarly, "--yes");
+        Result between = program(home).run("kv", "diff", exact, doubtful, "/seen/");
+        Result unknown = program(home).run("kv", "revert", "/seen/a", tooEarly, "--yes");
 
         assertThat(between.output().lines()).containsExactly("- /seen/a = 1", "+ /seen/a = 2");
         assertThat(between.error().getFirst()).endsWith(": revision " + first + ", exactly");
@@ -100,32 +108,39 @@ class KeysAtATimeIT {
         assertThat(unknown.status()).isNotZero();
         assertThat(unknown.error().getFirst())
                 .contains("is not known", "the first that this machine saw is revision " + first);
-        assertThat(run("kv", "revert", "/seen/a", exact, "--yes").status()).isZero();
+        program(home).succeeds("kv", "revert", "/seen/a", exact, "--yes");
         assertThat(values("/seen/")).isEqualTo("1\nafter\n");
 
-        run("compaction", "--keep", "1", "--yes");
+        program(home).run("compaction", "--keep", "1", "--yes");
 
-        assertThat(run("kv", "revert", "/seen/a", doubtful, "--yes").error())
+        assertThat(program(home)
+                        .run("kv", "revert", "/seen/a", doubtful, "--yes")
+                        .error())
                 .anyMatch(line -> line.contains("etcd no longer has revision " + second));
     }
 
     @Test
     void aSnapshotShowsTimesBeforeItsOwnAndADirectoryTheLastSnapshotBeforeTheTime() {
-        long first = revision(run("put", "/saved/a", "1", "-w", "json"));
+        long first = revision(program(home).run("put", "/saved/a", "1", "-w", "json"));
         Instant time = Instant.now();
-        run("put", "/saved/a", "2");
+        program(home).run("put", "/saved/a", "2");
         Waits.await("the next second").until(() -> Instant.now().getEpochSecond() > time.getEpochSecond());
         String file = place.resolve("one.db").toString();
-        run("snapshot", "save", file);
-        run("put", "/saved/a", "3");
+        program(home).run("snapshot", "save", file);
+        program(home).run("put", "/saved/a", "3");
 
-        Result inDirectory = run("snapshot", "get", place.toString(), "/saved/a", "--at=now");
+        Result inDirectory = program(home).run("snapshot", "get", place.toString(), "/saved/a", "--at=now");
 
-        assertThat(run("snapshot", "get", file, "/saved/a", "--at=" + time).output())
+        assertThat(program(home)
+                        .run("snapshot", "get", file, "/saved/a", "--at=" + time)
+                        .output())
                 .isEqualTo("/saved/a\n1\n");
-        assertThat(run("snapshot", "get", file, "/saved/a", "--rev=" + first).output())
+        assertThat(program(home)
+                        .run("snapshot", "get", file, "/saved/a", "--rev=" + first)
+                        .output())
                 .isEqualTo("/saved/a\n1\n");
-        assertThat(run("snapshot", "get", file, "/saved/a", "--rev=" + (first + 2))
+        assertThat(program(home)
+                        .run("snapshot", "get", file, "/saved/a", "--rev=" + (first + 2))
                         .error()
                         .getFirst())
                 .endsWith("has no revision " + (first + 2));
@@ -133,31 +148,31 @@ class KeysAtATimeIT {
         assertThat(inDirectory.error().getFirst())
                 .startsWith(file + " is from ")
                 .endsWith("later changes are not in it");
-        assertThat(run("snapshot", "ls", place.toString(), "--at=1h ago")
+        assertThat(program(home)
+                        .run("snapshot", "ls", place.toString(), "--at=1h ago")
                         .error()
                         .getFirst())
                 .contains("has no snapshot from before");
     }
 
     private String values(String prefix) {
-        return run("get", prefix, "--prefix", "--print-value-only").output();
+        return program(home)
+                .run("get", prefix, "--prefix", "--print-value-only")
+                .output();
     }
 
     /** A write of another operator, whose time this one does not learn. */
     private long other(String... words) {
-        return revision(run(home.resolve("other"), Stream.concat(Stream.of(words), Stream.of("-w", "json"))));
+        return revision(program(home.resolve("other"))
+                .withTrailingOptions(List.of("-w", "json"))
+                .run(words));
     }
 
     private static long revision(Result json) {
         return Long.parseLong(json.output().replaceAll("(?s).*?\"revision\":(\\d+).*", "$1"));
     }
 
-    private Result run(String... words) {
-        return run(home, Stream.of(words));
-    }
-
-    private static Result run(Path home, Stream<String> words) {
-        return RunningFollower.program(home)
-                .run(Stream.concat(words, etcd.etcdctlFlags().stream()).toArray(String[]::new));
+    private static Program program(Path home) {
+        return RunningFollower.program(home).withTrailingOptions(etcd.etcdctlFlags());
     }
 }

@@ -3,7 +3,6 @@ package dev.quorate.feature.rescue.snapshot.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
-import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.backup.BackupPlace;
 import dev.quorate.change.backup.SeriesEnd;
@@ -16,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
@@ -25,9 +23,9 @@ final class RunningFollower implements AutoCloseable {
 
     private final SnapshotStorage place;
     private final QuorateHome home;
-    private final CompletableFuture<Program.Result> result = new CompletableFuture<>();
+
     private final List<String> notes = new CopyOnWriteArrayList<>();
-    private final Thread thread;
+    private final Program.Running follower;
 
     /** Returns when the follower has begun a change file. */
     RunningFollower(Path home, SnapshotStorage place, List<String> flags) {
@@ -36,15 +34,13 @@ final class RunningFollower implements AutoCloseable {
         List<String> line = new ArrayList<>(List.of("snapshot", "follow", place.location("")));
         line.addAll(flags);
         Instant start = Instant.now();
-        thread = Daemons.start(
-                "follower",
-                () -> result.complete(program(home).noting(notes::add).run(line.toArray(String[]::new))));
+        follower = program(home).noting(notes).start(line.toArray(String[]::new));
         await("the first write", end -> end.position().complete().isAfter(start));
     }
 
     /** It waits for a busy member longer than usual. */
     static Program program(Path home) {
-        return new Program(home).with("ETCDCTL_DIAL_TIMEOUT", "20s").with("ETCDCTL_COMMAND_TIMEOUT", "20s");
+        return new Program(home).withTimeouts("20s", "20s");
     }
 
     BackupPlace open() throws InterruptedException {
@@ -56,15 +52,14 @@ final class RunningFollower implements AutoCloseable {
     }
 
     void awaitNote(String text) {
-        Waits.await("a note").untilAsserted(() -> assertThat(notes).anyMatch(note -> note.contains(text)));
+        follower.await("a note").untilAsserted(() -> assertThat(notes).anyMatch(note -> note.contains(text)));
     }
 
     void await(String what, Predicate<SeriesEnd> condition) {
-        Waits.await(what)
+        follower.await(what)
                 .pollInterval(Duration.ofMillis(place instanceof LocalStorage ? 50 : 1000))
                 .ignoreException(OperatorException.class)
                 .until(() -> {
-                    assertThat(result.getNow(null)).as("the follower's result").isNull();
                     try (BackupPlace opened = open()) {
                         return opened.end().filter(condition).isPresent();
                     }
@@ -74,15 +69,16 @@ final class RunningFollower implements AutoCloseable {
     /** Presses Ctrl-C, and returns its messages. */
     String stop() {
         close();
-        assertThat(result.join().status()).as("%s", result.join()).isZero();
-        return String.join("\n", result.join().error());
+        Program.Result result = follower.task().resultNow();
+        assertThat(result.status()).as("%s", result).isZero();
+        return result.errorText();
     }
 
     @Override
     public void close() {
-        if (!result.isDone()) {
-            thread.interrupt();
+        if (!follower.done()) {
+            follower.interrupt();
         }
-        Waits.await("the end of the follower").until(result::isDone);
+        Waits.await("the end of the follower").until(follower::done);
     }
 }
