@@ -1,12 +1,12 @@
 package dev.quorate.adapter.x509.foreign;
 
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.KeyType;
 import dev.quorate.adapter.x509.Subject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,35 +19,30 @@ final class CfsslRequest {
     private static final Set<String> KEYS = Set.of("CN", "hosts", "key", "names", "ca");
 
     private final Path file;
-    private final JsonFile json;
-    private final List<String> mistakes;
+    private final PlainValue json;
+    private final List<String> mistakes = new ArrayList<>();
 
-    private CfsslRequest(Path file, JsonFile json) {
+    private CfsslRequest(Path file, String text) {
         this.file = file;
-        this.json = json;
-        this.mistakes = new ArrayList<>(json.mistakes());
-        json.root().keySet().stream()
+        this.json = RequestFile.json(file, text, mistakes::add);
+        json.fields().keySet().stream()
                 .filter(key -> !KEYS.contains(key))
                 .forEach(key -> mistakes.add("\"" + key + "\" is not a key of a request; it is ignored"));
-        if (json.root().containsKey("ca")) {
+        if (json.has("ca")) {
             mistakes.add("the settings under \"ca\" are ignored; use --days and --path-length of pki init");
         }
     }
 
     static RequestFile parse(Path file, String text) {
-        CfsslRequest request = new CfsslRequest(file, JsonFile.parse(file, text));
+        CfsslRequest request = new CfsslRequest(file, text);
         return new RequestFile(
                 request.subject(), request.names(), request.keyType(), Optional.empty(), request.mistakes);
     }
 
     private Subject subject() {
         List<Subject.Attribute> attributes = new ArrayList<>();
-        for (Object item : JsonFile.items(json.root(), "names")) {
-            if (item instanceof Map<?, ?> name) {
-                addAttributes(name, attributes);
-            }
-        }
-        String commonName = JsonFile.text(json.root(), "CN");
+        json.get("names").items().forEach(name -> addAttributes(name, attributes));
+        String commonName = json.text("CN");
         if (commonName.isEmpty()) {
             mistakes.add("there is no CN");
         } else {
@@ -56,9 +51,9 @@ final class CfsslRequest {
         return new Subject(attributes);
     }
 
-    private static void addAttributes(Map<?, ?> name, List<Subject.Attribute> attributes) {
+    private static void addAttributes(PlainValue name, List<Subject.Attribute> attributes) {
         for (String type : ATTRIBUTES) {
-            String value = JsonFile.text(name, type);
+            String value = name.text(type);
             if (!value.isEmpty()) {
                 attributes.add(new Subject.Attribute(type, value));
             }
@@ -66,14 +61,16 @@ final class CfsslRequest {
     }
 
     private List<AlternativeName> names() {
-        if (json.root().get("hosts") instanceof String text) {
+        PlainValue hosts = json.get("hosts");
+        if (hosts.isText()) {
+            String text = hosts.text();
             throw RequestFile.refuse(
                     file, "hosts is \"" + text + "\", not a list", "write it as \"hosts\": [\"" + text + "\"]");
         }
         List<AlternativeName> names = new ArrayList<>();
-        for (Object host : JsonFile.items(json.root(), "hosts")) {
-            if (host instanceof String text && !text.isBlank()) {
-                names.add(RequestFile.name(file, text));
+        for (PlainValue host : hosts.items()) {
+            if (!host.text().isBlank()) {
+                names.add(RequestFile.name(file, host.text()));
             } else {
                 mistakes.add("hosts has an empty entry, which cfssl would write into the certificate; it is left out");
             }
@@ -82,11 +79,11 @@ final class CfsslRequest {
     }
 
     private Optional<KeyType> keyType() {
-        Map<?, ?> key = JsonFile.child(json.root(), "key");
-        if (key.isEmpty()) {
+        PlainValue key = json.get("key");
+        if (key.fields().isEmpty()) {
             return Optional.empty();
         }
-        String word = JsonFile.text(key, "algo") + "-" + JsonFile.text(key, "size");
+        String word = key.text("algo") + "-" + key.text("size");
         Optional<KeyType> type = KeyType.named(word.replaceFirst("^ed25519-.*", "ed25519"));
         if (type.isEmpty()) {
             throw RequestFile.refuse(file, "there is no key \"" + word + "\"", "keys are " + KeyType.words());

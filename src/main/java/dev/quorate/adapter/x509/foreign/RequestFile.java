@@ -1,5 +1,7 @@
 package dev.quorate.adapter.x509.foreign;
 
+import dev.quorate.adapter.document.JsonReader;
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.KeyType;
 import dev.quorate.adapter.x509.Subject;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A request for a certificate, read from cfssl's JSON or openssl's configuration.
@@ -58,6 +61,16 @@ public record RequestFile(
                             .failure(),
                     e);
         }
+    }
+
+    /** @param mistakes receives a message for each key that is listed twice */
+    static PlainValue json(Path file, String text, Consumer<String> mistakes) {
+        return JsonReader.object(text, mistakes, fault -> {
+            String why = fault.overLimit()
+                    ? "a number or a text is longer than any of a request"
+                    : "line " + fault.line() + " is not JSON";
+            return refuse(file, why, fault.message());
+        });
     }
 
     /** Parses the name {@code text}. Errors name the file. */

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.x509.foreign;
 
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.adapter.x509.ExtendedKeyUsage;
 import dev.quorate.adapter.x509.KeyUsage;
 import dev.quorate.adapter.x509.Periods;
@@ -8,6 +9,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,32 +33,33 @@ public record SigningPolicy(Map<String, Profile> profiles, List<String> mistakes
     }
 
     public static SigningPolicy read(Path file) {
-        JsonFile json = JsonFile.parse(file, RequestFile.text(file));
-        Map<?, ?> signing = JsonFile.child(json.root(), "signing");
-        Optional<Duration> expiry = expiry(file, JsonFile.child(signing, "default"));
+        List<String> mistakes = new ArrayList<>();
+        PlainValue signing =
+                RequestFile.json(file, RequestFile.text(file), mistakes::add).get("signing");
+        Optional<Duration> expiry = expiry(file, signing.get("default"));
         Map<String, Profile> profiles = new LinkedHashMap<>();
-        JsonFile.child(signing, "profiles").forEach((name, content) -> {
-            if (content instanceof Map<?, ?> profile) {
-                profiles.put(String.valueOf(name), profile(file, profile, expiry));
+        signing.get("profiles").fields().forEach((name, profile) -> {
+            if (profile.isMapping()) {
+                profiles.put(name, profile(file, profile, expiry));
             }
         });
         if (profiles.isEmpty()) {
             throw RequestFile.refuse(file, "there are no profiles in it", "it must have signing, and in it profiles");
         }
-        return new SigningPolicy(profiles, json.mistakes());
+        return new SigningPolicy(profiles, mistakes);
     }
 
-    private static Profile profile(Path file, Map<?, ?> profile, Optional<Duration> byDefault) {
+    private static Profile profile(Path file, PlainValue profile, Optional<Duration> byDefault) {
         EnumSet<KeyUsage> key = EnumSet.noneOf(KeyUsage.class);
         EnumSet<ExtendedKeyUsage> extended = EnumSet.noneOf(ExtendedKeyUsage.class);
-        for (Object usage : JsonFile.items(profile, "usages")) {
-            add(file, String.valueOf(usage), key, extended);
+        for (PlainValue usage : profile.get("usages").items()) {
+            add(file, usage.toString(), key, extended);
         }
         return new Profile(expiry(file, profile).or(() -> byDefault), new Usages(key, extended));
     }
 
-    private static Optional<Duration> expiry(Path file, Map<?, ?> profile) {
-        String text = JsonFile.text(profile, "expiry");
+    private static Optional<Duration> expiry(Path file, PlainValue profile) {
+        String text = profile.text("expiry");
         if (text.isEmpty()) {
             return Optional.empty();
         }

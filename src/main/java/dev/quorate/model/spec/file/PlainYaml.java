@@ -1,5 +1,6 @@
 package dev.quorate.model.spec.file;
 
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.finding.Finding;
@@ -16,7 +17,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Reads YAML of other tools as maps, lists and strings. A value with a custom tag, such as {@code !vault}, is read as an empty
+ * Reads YAML of other tools as a {@link PlainValue}. A value with a custom tag, such as {@code !vault}, is read as an empty
  * string, because its meaning is not known here.
  */
 public final class PlainYaml {
@@ -39,11 +40,10 @@ public final class PlainYaml {
      * @param source what the text is called in messages
      * @throws OperatorException if it is not YAML or not a mapping
      */
-    public static Map<String, Object> mapping(String source, String text) {
+    public static PlainValue mapping(String source, String text) {
         return root(source, text)
                 .filter(MappingNode.class::isInstance)
-                .map(MappingNode.class::cast)
-                .map(mapping -> new PlainYaml(source).mapping(mapping, 0))
+                .map(node -> new PlainValue(new PlainYaml(source).mapping((MappingNode) node, 0)))
                 .orElseThrow(() -> OperatorException.of(ExitCode.INVALID_INPUT, source + " has no settings"));
     }
 
@@ -52,10 +52,10 @@ public final class PlainYaml {
      *
      * @throws OperatorException if it is not YAML
      */
-    public static Object value(String source, String text) {
-        return root(source, text)
+    public static PlainValue value(String source, String text) {
+        return new PlainValue(root(source, text)
                 .map(node -> new PlainYaml(source).value(node, 0))
-                .orElse("");
+                .orElse(""));
     }
 
     private static Optional<Node> root(String source, String text) {

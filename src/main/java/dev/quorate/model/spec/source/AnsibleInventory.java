@@ -1,6 +1,7 @@
 package dev.quorate.model.spec.source;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.adapter.document.JsonReader;
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.spec.NodeSpec;
@@ -90,8 +91,8 @@ public final class AnsibleInventory {
     }
 
     private static AnsibleGroups groups(String source, String text) {
-        if (JsonText.looksLike(text)) {
-            List<JsonNode> values = JsonText.values(text, cause -> notJson(source, cause));
+        if (JsonReader.looksLike(text)) {
+            List<PlainValue> values = JsonReader.values(text, fault -> notJson(source, fault.description()));
             if (values.size() != 1) {
                 throw notJson(source, "it has " + values.size() + " values, not one");
             }

@@ -1,5 +1,6 @@
 package dev.quorate.model.spec.source;
 
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.model.nodeconfig.ConfigurationReader;
 import dev.quorate.model.nodeconfig.Keeper;
 import dev.quorate.model.spec.source.ContainedMembers.Contained;
@@ -22,59 +23,52 @@ final class ComposeServices {
         this.reader = reader;
     }
 
-    List<Contained> read(Map<?, ?> services) {
+    List<Contained> read(PlainValue services) {
         List<Contained> found = new ArrayList<>();
-        services.forEach((name, content) -> {
-            Map<String, Object> service = PlainValues.mapping(content);
+        services.fields().forEach((name, service) -> {
             Map<String, String> variables = variables(service);
-            List<String> words = new ArrayList<>(words(PlainValues.field(service, "entrypoint")));
-            words.addAll(words(PlainValues.field(service, "command")));
-            List<String> command = Images.command(PlainValues.text(service, "image"), words);
+            List<String> words = new ArrayList<>(words(service.get("entrypoint")));
+            words.addAll(words(service.get("command")));
+            List<String> command = Images.command(service.text("image"), words);
             boolean etcd = Images.startsEtcd(command)
                     || command.isEmpty() && variables.keySet().stream().anyMatch(each -> each.startsWith("ETCD_"));
             if (etcd) {
-                found.add(Contained.of(
-                        name.toString(), reader.started(command, variables, Keeper.DOCKER), Keeper.DOCKER));
+                found.add(Contained.of(name, reader.started(command, variables, Keeper.DOCKER), Keeper.DOCKER));
             }
         });
         return found;
     }
 
     /** The words of a command. It is either a list or a line, which is split as a shell does. */
-    private static List<String> words(Object value) {
-        return value instanceof String line
-                ? ConfigurationReader.words(filled(line))
-                : PlainValues.texts(value).stream().map(ComposeServices::filled).toList();
+    private static List<String> words(PlainValue value) {
+        return value.isText()
+                ? ConfigurationReader.words(filled(value.text()))
+                : value.texts().stream().map(ComposeServices::filled).toList();
     }
 
-    private Map<String, String> variables(Map<String, Object> service) {
+    private Map<String, String> variables(PlainValue service) {
         Map<String, String> variables = new LinkedHashMap<>();
-        for (Object file : envFiles(PlainValues.field(service, "env_file"))) {
-            variables.putAll(reader.composeVariables(file.toString()));
+        for (String file : envFiles(service.get("env_file"))) {
+            variables.putAll(reader.composeVariables(file));
         }
-        Object environment = PlainValues.field(service, "environment");
-        for (String assignment : PlainValues.texts(environment)) {
+        PlainValue environment = service.get("environment");
+        for (String assignment : environment.texts()) {
             int equals = assignment.indexOf('=');
             if (equals > 0) {
                 variables.put(assignment.substring(0, equals), filled(assignment.substring(equals + 1)));
             }
         }
-        PlainValues.mapping(environment).forEach((name, value) -> {
-            if (value instanceof String text) {
-                variables.put(name, filled(text));
-            }
-        });
+        environment.textFields().forEach((name, text) -> variables.put(name, filled(text)));
         return variables;
     }
 
     /** The paths in {@code env_file}, which is a path, a list of paths, or a list of mappings with a {@code path}. */
-    private static List<String> envFiles(Object value) {
-        List<String> files = new ArrayList<>();
-        for (Object each : value instanceof String text ? List.of(text) : PlainValues.list(value)) {
-            files.add(each instanceof String text ? text : PlainValues.text(PlainValues.mapping(each), "path"));
-        }
-        files.removeIf(String::isEmpty);
-        return files;
+    private static List<String> envFiles(PlainValue value) {
+        List<PlainValue> files = value.isText() ? List.of(value) : value.items();
+        return files.stream()
+                .map(file -> file.isText() ? file.text() : file.text("path"))
+                .filter(path -> !path.isEmpty())
+                .toList();
     }
 
     private static String filled(String text) {

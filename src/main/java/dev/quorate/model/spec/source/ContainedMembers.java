@@ -1,5 +1,6 @@
 package dev.quorate.model.spec.source;
 
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.nodeconfig.ConfigurationReader;
 import dev.quorate.model.nodeconfig.FoundSettings;
@@ -8,7 +9,6 @@ import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.file.PlainYaml;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -76,12 +76,10 @@ public final class ContainedMembers {
         return document.lines().map(String::strip).allMatch(line -> line.isEmpty() || line.startsWith("#"));
     }
 
-    private static List<Contained> document(Map<String, Object> fields, ConfigurationReader reader) {
-        if (fields.containsKey("kind") && fields.containsKey("apiVersion")) {
+    private static List<Contained> document(PlainValue fields, ConfigurationReader reader) {
+        if (fields.has("kind") && fields.has("apiVersion")) {
             return new PodContainers(reader).read(fields);
         }
-        return fields.get("services") instanceof Map<?, ?> services
-                ? new ComposeServices(reader).read(services)
-                : List.of();
+        return new ComposeServices(reader).read(fields.get("services"));
     }
 }

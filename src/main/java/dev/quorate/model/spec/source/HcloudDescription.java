@@ -1,10 +1,10 @@
 package dev.quorate.model.spec.source;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.adapter.document.PlainValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,8 +14,10 @@ final class HcloudDescription {
     private static final Pattern PUBLIC = Pattern.compile("(?m)^Public Net:\\s*$");
     private static final Pattern FIELD = Pattern.compile("(\\s*)(?:- )?([A-Za-z0-9 ]+):\\s*(.*?)\\s*");
 
-    private final List<JsonNode> servers = new ArrayList<>();
-    private ObjectNode server = JsonNodeFactory.instance.objectNode();
+    private final List<PlainValue> servers = new ArrayList<>();
+    private Map<String, Object> server = new HashMap<>();
+    private Map<String, Object> publicNet = new HashMap<>();
+    private List<Object> privateNet = new ArrayList<>();
     private String section = "";
     private String family = "";
 
@@ -25,7 +27,7 @@ final class HcloudDescription {
         return PUBLIC.matcher(text).find();
     }
 
-    static List<JsonNode> servers(String text) {
+    static List<PlainValue> servers(String text) {
         HcloudDescription description = new HcloudDescription();
         for (String line : text.lines().toList()) {
             Matcher field = FIELD.matcher(line);
@@ -44,15 +46,17 @@ final class HcloudDescription {
         } else if (section.equals("Public Net")) {
             publicly(name, value);
         } else if (section.equals("Private Net") && name.equals("IP")) {
-            server.withArray("private_net").addObject().put("ip", value);
+            privateNet.add(Map.of("ip", value));
         }
     }
 
     private void top(String name, String value) {
         switch (name) {
             case "ID" -> {
-                server = JsonNodeFactory.instance.objectNode();
-                servers.add(server);
+                publicNet = new HashMap<>();
+                privateNet = new ArrayList<>();
+                server = new HashMap<>(Map.of("public_net", publicNet, "private_net", privateNet));
+                servers.add(new PlainValue(server));
             }
             case "Name", "Status" -> server.put(name.equals("Name") ? "name" : "status", value);
             default -> {
@@ -65,9 +69,7 @@ final class HcloudDescription {
         if (value.isEmpty()) {
             family = name;
         } else if (name.equals("IP") && (family.equals("IPv4") || family.equals("IPv6"))) {
-            server.withObject("/public_net")
-                    .putObject(family.equals("IPv4") ? "ipv4" : "ipv6")
-                    .put("ip", value);
+            publicNet.put(family.equals("IPv4") ? "ipv4" : "ipv6", Map.of("ip", value));
         }
     }
 }

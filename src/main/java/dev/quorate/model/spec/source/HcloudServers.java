@@ -1,9 +1,11 @@
 package dev.quorate.model.spec.source;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.adapter.document.JsonReader;
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.PlainYaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +27,11 @@ public final class HcloudServers {
     /** @throws OperatorException if {@code text} has none of these formats */
     public static Imported parse(String text) {
         List<String> mistakes = new ArrayList<>();
-        List<JsonNode> servers = isForPeople(text)
+        List<PlainValue> servers = isForPeople(text)
                 ? HcloudTable.isOne(text) ? HcloudTable.servers(text) : HcloudDescription.servers(text)
-                : servers(isYaml(text) ? List.of(JsonText.ofYaml(text)) : json(text), mistakes);
+                : servers(isYaml(text) ? List.of(PlainYaml.value("the list of servers", text)) : json(text), mistakes);
         List<NodeSpec> members = new ArrayList<>();
-        for (JsonNode server : servers) {
+        for (PlainValue server : servers) {
             member(server, mistakes).ifPresent(members::add);
         }
         return SoundMembers.of(new Imported(members, mistakes));
@@ -42,44 +44,45 @@ public final class HcloudServers {
 
     /** Whether {@code text} is what hcloud prints with {@code -o yaml}. */
     static boolean isYaml(String text) {
-        return !JsonText.looksLike(text) && YAML.matcher(text).find();
+        return !JsonReader.looksLike(text) && YAML.matcher(text).find();
     }
 
     /** Whether {@code root} looks like the JSON of a server or of several. */
-    static boolean isOne(JsonNode root) {
-        return root.isArray() && (root.isEmpty() || looksLikeServer(root.path(0)))
-                || root.path(SERVERS).isArray()
-                || looksLikeServer(root.path(SERVER))
+    static boolean isOne(PlainValue root) {
+        return root.isList() && root.items().stream().limit(1).allMatch(HcloudServers::looksLikeServer)
+                || root.get(SERVERS).isList()
+                || looksLikeServer(root.get(SERVER))
                 || looksLikeServer(root);
     }
 
-    private static boolean looksLikeServer(JsonNode node) {
-        return node.isObject() && (node.has("public_net") || node.has("private_net"));
+    private static boolean looksLikeServer(PlainValue node) {
+        return node.has("public_net") || node.has("private_net");
     }
 
-    private static List<JsonNode> json(String text) {
-        return JsonText.values(text, cause -> refuse("they are not JSON: " + cause));
+    private static List<PlainValue> json(String text) {
+        return JsonReader.values(text, fault -> refuse("they are not JSON: " + fault.description()));
     }
 
-    private static List<JsonNode> servers(List<JsonNode> roots, List<String> mistakes) {
-        List<JsonNode> servers = new ArrayList<>();
-        for (JsonNode root : roots) {
-            if (!root.isArray() && !isOne(root)) {
+    private static List<PlainValue> servers(List<PlainValue> roots, List<String> mistakes) {
+        List<PlainValue> servers = new ArrayList<>();
+        for (PlainValue root : roots) {
+            if (!root.isList() && !isOne(root)) {
                 throw refuse("it is not a list of servers");
             }
-            JsonNode list = root.isArray() ? root : root.path(SERVERS);
-            if (list.isArray()) {
-                list.forEach(servers::add);
+            PlainValue list = root.isList() ? root : root.get(SERVERS);
+            if (list.isList()) {
+                servers.addAll(list.items());
             } else {
-                servers.add(root.has(SERVER) ? root.path(SERVER) : root);
+                servers.add(root.has(SERVER) ? root.get(SERVER) : root);
             }
-            pages(root, list.size(), mistakes);
+            pages(root, list.children().size(), mistakes);
         }
         return servers;
     }
 
-    private static void pages(JsonNode root, int here, List<String> mistakes) {
-        int all = root.path("meta").path("pagination").path("total_entries").asInt(here);
+    private static void pages(PlainValue root, int here, List<String> mistakes) {
+        String total = root.get("meta").get("pagination").text("total_entries");
+        int all = total.matches("\\d{1,9}") ? Integer.parseInt(total) : here;
         if (all > here) {
             mistakes.add("the answer has " + here + " of " + all + " servers: ask for the other pages too");
         }
@@ -92,8 +95,8 @@ public final class HcloudServers {
                 "give what hcloud server list -o json or hcloud server describe prints");
     }
 
-    private static Optional<NodeSpec> member(JsonNode server, List<String> mistakes) {
-        String name = server.path("name").asText("");
+    private static Optional<NodeSpec> member(PlainValue server, List<String> mistakes) {
+        String name = server.text("name");
         if (name.isEmpty()) {
             mistakes.add("a server without a name was left out");
             return Optional.empty();
@@ -110,11 +113,11 @@ public final class HcloudServers {
                 NodeSpec.of(name, address.get()).withHost(publicly.filter(host -> !host.equals(address.get()))));
     }
 
-    private static List<String> remarks(JsonNode server, String name, List<String> privately) {
+    private static List<String> remarks(PlainValue server, String name, List<String> privately) {
         List<String> remarks = new ArrayList<>();
-        String status = server.path("status").asText("running");
-        if (!status.equals("running")) {
-            remarks.add(name + " is " + status);
+        PlainValue status = server.get("status");
+        if (status.exists() && !status.text().equals("running")) {
+            remarks.add(name + " is " + status.text());
         }
         if (privately.isEmpty()) {
             remarks.add(name + " is in no private network: cluster traffic would go over its public address");
@@ -126,24 +129,24 @@ public final class HcloudServers {
         return remarks;
     }
 
-    private static List<String> privateAddresses(JsonNode server) {
+    private static List<String> privateAddresses(PlainValue server) {
         List<String> addresses = new ArrayList<>();
-        for (JsonNode network : server.path("private_net")) {
-            text(network.path("ip")).ifPresent(addresses::add);
+        for (PlainValue network : server.get("private_net").children()) {
+            text(network.get("ip")).ifPresent(addresses::add);
         }
         return addresses;
     }
 
     /** The IPv4 address, or else an IPv6 address. A server has a whole IPv6 network, of which its first address is used. */
-    private static Optional<String> publicAddress(JsonNode server) {
-        JsonNode network = server.path("public_net");
-        return text(network.path("ipv4").path("ip"))
-                .or(() -> text(network.path("ipv6").path("ip"))
+    private static Optional<String> publicAddress(PlainValue server) {
+        PlainValue network = server.get("public_net");
+        return text(network.get("ipv4").get("ip"))
+                .or(() -> text(network.get("ipv6").get("ip"))
                         .map(ip -> ip.endsWith("::/64") ? ip.replace("/64", "1") : ip))
                 .filter(SoundMembers::isHost);
     }
 
-    private static Optional<String> text(JsonNode node) {
-        return Optional.of(node.asText("")).filter(text -> !text.isEmpty() && !text.equals("null"));
+    private static Optional<String> text(PlainValue node) {
+        return Optional.of(node.text()).filter(text -> !text.isEmpty() && !text.equals("null"));
     }
 }

@@ -1,9 +1,8 @@
 package dev.quorate.model.spec.source;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.adapter.document.PlainValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,7 +23,7 @@ final class HcloudTable {
         return HEADING.matcher(text).find();
     }
 
-    static List<JsonNode> servers(String text) {
+    static List<PlainValue> servers(String text) {
         Matcher heading = HEADING.matcher(text);
         if (!heading.find()) {
             return List.of();
@@ -37,17 +36,21 @@ final class HcloudTable {
                 .toList();
     }
 
-    private JsonNode server(String line) {
-        ObjectNode server = JsonNodeFactory.instance.objectNode();
-        cell(line, "NAME").ifPresent(name -> server.put("name", name));
-        cell(line, "STATUS").ifPresent(status -> server.put("status", status));
-        cell(line, "IPV4").ifPresent(ip -> server.withObject("/public_net/ipv4").put("ip", ip));
-        cell(line, "IPV6").ifPresent(ip -> server.withObject("/public_net/ipv6").put("ip", ip));
-        Matcher networks = PRIVATE.matcher(cell(line, "PRIVATE NET").orElse(""));
-        while (networks.find()) {
-            server.withArray("private_net").addObject().put("ip", networks.group(1));
-        }
-        return server;
+    private PlainValue server(String line) {
+        List<Map<String, String>> networks = PRIVATE.matcher(
+                        cell(line, "PRIVATE NET").orElse(""))
+                .results()
+                .map(found -> Map.of("ip", found.group(1)))
+                .toList();
+        return new PlainValue(Map.of(
+                "name", cell(line, "NAME").orElse(""),
+                "status", cell(line, "STATUS").orElse("running"),
+                "public_net", Map.of("ipv4", address(line, "IPV4"), "ipv6", address(line, "IPV6")),
+                "private_net", networks));
+    }
+
+    private Map<String, String> address(String line, String column) {
+        return Map.of("ip", cell(line, column).orElse(""));
     }
 
     /** The text in {@code line} below the heading {@code name}, up to the next heading. */

@@ -1,6 +1,7 @@
 package dev.quorate.model.spec.source;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.adapter.document.JsonReader;
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.TextFile;
@@ -86,7 +87,7 @@ public final class ImportFormats {
     }
 
     private static Kind guess(String source, String whole) {
-        if (JsonText.looksLike(whole)) {
+        if (JsonReader.looksLike(whole)) {
             return json(source, whole);
         }
         String text = FileText.beginning(whole);
@@ -103,10 +104,12 @@ public final class ImportFormats {
     }
 
     private static Kind json(String source, String text) {
-        List<JsonNode> values = JsonText.values(
+        List<PlainValue> values = JsonReader.values(
                 text,
-                cause -> OperatorException.of(
-                        ExitCode.INVALID_INPUT, source + " begins like JSON and is not", cause + "; " + HINT));
+                fault -> OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        source + " begins like JSON and is not",
+                        fault.description() + "; " + HINT));
         if (!values.isEmpty() && values.stream().allMatch(HcloudServers::isOne)) {
             return Kind.HCLOUD;
         }

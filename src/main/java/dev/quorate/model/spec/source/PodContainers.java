@@ -1,5 +1,6 @@
 package dev.quorate.model.spec.source;
 
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.model.nodeconfig.ConfigurationReader;
 import dev.quorate.model.nodeconfig.FoundSettings;
 import dev.quorate.model.nodeconfig.Keeper;
@@ -24,46 +25,43 @@ final class PodContainers {
         this.reader = reader;
     }
 
-    List<Contained> read(Map<String, Object> manifest) {
+    List<Contained> read(PlainValue manifest) {
         search(manifest, 0);
         return found;
     }
 
     /** The pod can be the manifest itself, an item of a list, or the template of a workload such as a StatefulSet. */
-    private void search(Object value, int depth) {
+    private void search(PlainValue value, int depth) {
         if (depth > DEEPEST) {
             return;
         }
-        Map<String, Object> fields = PlainValues.mapping(value);
-        PlainValues.list(PlainValues.field(fields, "containers"))
-                .forEach(container -> container(PlainValues.mapping(container)));
+        value.get("containers").items().forEach(this::container);
         for (String name : List.of("spec", "template", "jobTemplate")) {
-            if (fields.containsKey(name)) {
-                search(PlainValues.field(fields, name), depth + 1);
+            if (value.has(name)) {
+                search(value.get(name), depth + 1);
             }
         }
-        PlainValues.list(PlainValues.field(fields, "items")).forEach(item -> search(item, depth + 1));
+        value.get("items").items().forEach(item -> search(item, depth + 1));
     }
 
-    private void container(Map<String, Object> container) {
-        Map<String, String> variables = variables(PlainValues.field(container, "env"));
-        List<String> words = new ArrayList<>(PlainValues.texts(PlainValues.field(container, "command")));
-        words.addAll(PlainValues.texts(PlainValues.field(container, "args")));
+    private void container(PlainValue container) {
+        Map<String, String> variables = variables(container.get("env"));
+        List<String> words = new ArrayList<>(container.get("command").texts());
+        words.addAll(container.get("args").texts());
         List<String> filled =
                 words.stream().map(word -> filled(word, variables)).toList();
-        List<String> command = Images.command(PlainValues.text(container, "image"), filled);
+        List<String> command = Images.command(container.text("image"), filled);
         if (Images.startsEtcd(command)) {
             FoundSettings settings = reader.started(command, variables, Keeper.KUBELET);
-            found.add(Contained.of(PlainValues.text(container, "name"), settings, Keeper.KUBELET));
+            found.add(Contained.of(container.text("name"), settings, Keeper.KUBELET));
         }
     }
 
-    private static Map<String, String> variables(Object list) {
+    private static Map<String, String> variables(PlainValue list) {
         Map<String, String> variables = new LinkedHashMap<>();
-        for (Object each : PlainValues.list(list)) {
-            Map<String, Object> variable = PlainValues.mapping(each);
-            if (variable.containsKey("value")) {
-                variables.put(PlainValues.text(variable, "name"), PlainValues.text(variable, "value"));
+        for (PlainValue variable : list.items()) {
+            if (variable.has("value")) {
+                variables.put(variable.text("name"), variable.text("value"));
             }
         }
         return variables;

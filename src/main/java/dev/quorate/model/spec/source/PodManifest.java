@@ -1,5 +1,6 @@
 package dev.quorate.model.spec.source;
 
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The manifest of a static pod that runs etcd.
@@ -36,7 +36,7 @@ public record PodManifest(String source, String text) {
             Setting.PEER_TRUSTED_CA_FILE);
 
     public String image() {
-        return PlainValues.text(container(pod()), "image");
+        return container(pod()).text("image");
     }
 
     /** The version of etcd in the tag of the image: 3.5.15 for {@code etcd:3.5.15-0}. */
@@ -79,37 +79,31 @@ public record PodManifest(String source, String text) {
     }
 
     /** The directories of the host by their paths in the container. */
-    private Map<Path, Path> mounts(Map<String, Object> pod) {
+    private Map<Path, Path> mounts(PlainValue pod) {
         Map<String, String> volumes = new HashMap<>();
-        items(pod, "volumes")
-                .forEach(volume -> volumes.put(
-                        PlainValues.text(volume, "name"),
-                        PlainValues.text(PlainValues.mapping(PlainValues.field(volume, "hostPath")), "path")));
+        pod.get("volumes")
+                .items()
+                .forEach(volume ->
+                        volumes.put(volume.text("name"), volume.get("hostPath").text("path")));
         Map<Path, Path> mounts = new HashMap<>();
-        items(container(pod), "volumeMounts").forEach(mount -> {
-            String outside = volumes.getOrDefault(PlainValues.text(mount, "name"), "");
+        container(pod).get("volumeMounts").items().forEach(mount -> {
+            String outside = volumes.getOrDefault(mount.text("name"), "");
             if (outside.startsWith("/")) {
-                mounts.put(
-                        Path.of(PlainValues.text(mount, "mountPath")),
-                        Path.of(outside, PlainValues.text(mount, "subPath")));
+                mounts.put(Path.of(mount.text("mountPath")), Path.of(outside, mount.text("subPath")));
             }
         });
         return mounts;
     }
 
-    private Map<String, Object> pod() {
-        return PlainValues.mapping(PlainValues.field(PlainYaml.mapping(source, text), "spec"));
+    private PlainValue pod() {
+        return PlainYaml.mapping(source, text).get("spec");
     }
 
-    private Map<String, Object> container(Map<String, Object> pod) {
-        return items(pod, "containers")
-                .filter(container -> PlainValues.text(container, "name").equals("etcd"))
+    private PlainValue container(PlainValue pod) {
+        return pod.get("containers").items().stream()
+                .filter(container -> container.text("name").equals("etcd"))
                 .findFirst()
                 .orElseThrow(this::noEtcd);
-    }
-
-    private static Stream<Map<String, Object>> items(Map<String, Object> fields, String name) {
-        return PlainValues.list(PlainValues.field(fields, name)).stream().map(PlainValues::mapping);
     }
 
     private OperatorException noEtcd() {
