@@ -40,12 +40,9 @@ record RowRenderer(Table table, LineSink out, boolean continued) {
 
     /** One object per row, whose values are the texts of the cells. */
     void jsonLines(JsonRenderer json) {
-        for (List<String> row : table.rows()) {
-            Tree.Builder fields = Tree.fields();
-            for (int index = 0; index < row.size(); index++) {
-                fields.put(table.columns().get(index).toLowerCase(Locale.ROOT).replace(' ', '_'), row.get(index));
-            }
-            json.write(fields.build());
+        for (Tree row :
+                table.objects(heading -> heading.toLowerCase(Locale.ROOT).replace(' ', '_'))) {
+            json.write(row);
             out.line("");
         }
     }

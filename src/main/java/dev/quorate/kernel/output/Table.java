@@ -1,6 +1,8 @@
 package dev.quorate.kernel.output;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /**
  * Rows under headings. Cells contain text as it should be read; the renderer makes control characters visible and fits the
@@ -40,6 +42,25 @@ public record Table(
 
     public Table withCaption(String text) {
         return new Table(columns, rows, alignment, text, expendable);
+    }
+
+    /** The same table with headings in capitals in every format, including CSV and {@code fields}. */
+    public Table withUpperCaseColumns() {
+        List<String> capitals =
+                columns.stream().map(name -> name.toUpperCase(Locale.ROOT)).toList();
+        return new Table(capitals, rows, alignment, caption, expendable);
+    }
+
+    /** One object for each row, with the cells as text. {@code fieldName} converts a heading to the name of its field. */
+    public Iterable<Tree> objects(UnaryOperator<String> fieldName) {
+        List<String> names = columns.stream().map(fieldName).toList();
+        return new MappedRows<>(rows, row -> {
+            Tree.Builder fields = Tree.fields();
+            for (int index = 0; index < row.size(); index++) {
+                fields.put(names.get(index), row.get(index));
+            }
+            return fields.build();
+        });
     }
 
     /** The same table, but columns are left out in this order until the rest fits the terminal. */

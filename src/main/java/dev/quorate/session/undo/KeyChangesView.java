@@ -4,13 +4,12 @@ import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.kernel.output.LineSink;
-import dev.quorate.kernel.output.MappedRows;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.view.KeyValueView;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -22,38 +21,25 @@ import java.util.Optional;
  */
 public record KeyChangesView(Iterable<KeyChange> changes, boolean hex) implements View {
 
-    private static final List<String> COLUMNS = List.of("key", "change", "before", "after");
+    private RowLayout<KeyChange> columns() {
+        return new RowLayout<KeyChange>()
+                .optionalField("key", change -> Optional.of(Tree.of(change.key().unsafeArray())))
+                .shownAs(change -> KeyValueView.keyCell(change.key(), hex))
+                .text("change", change -> change.kind().name().toLowerCase(Locale.ROOT))
+                .optionalField("before", change -> change.before().map(KeyValueView::tree))
+                .shownAs(change -> cell(change.before()))
+                .optionalField("after", change -> change.after().map(KeyValueView::tree))
+                .shownAs(change -> cell(change.after()));
+    }
 
     @Override
     public Tree tree() {
-        return Tree.fields()
-                .put("changes", Tree.array(new MappedRows<>(changes, KeyChangesView::tree)))
-                .build();
-    }
-
-    private static Tree tree(KeyChange change) {
-        var fields =
-                Tree.fields().put("key", Tree.of(change.key().unsafeArray())).put("change", word(change));
-        change.before().ifPresent(before -> fields.put("before", KeyValueView.tree(before)));
-        change.after().ifPresent(after -> fields.put("after", KeyValueView.tree(after)));
-        return fields.build();
-    }
-
-    private static String word(KeyChange change) {
-        return change.kind().name().toLowerCase(Locale.ROOT);
+        return Tree.fields().put("changes", columns().tree(changes)).build();
     }
 
     @Override
     public Table table() {
-        return Table.leftAligned(
-                COLUMNS,
-                new MappedRows<>(
-                        changes,
-                        change -> List.of(
-                                KeyValueView.keyCell(change.key(), hex),
-                                word(change),
-                                cell(change.before()),
-                                cell(change.after()))));
+        return columns().table(changes);
     }
 
     private String cell(Optional<KeyValue> state) {

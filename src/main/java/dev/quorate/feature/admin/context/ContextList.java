@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.context;
 
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
@@ -32,30 +33,24 @@ record ContextList(List<Context> contexts, Optional<String> inUse, Set<String> g
 
     @Override
     public Tree tree() {
-        return Tree.array(contexts.stream().map(this::tree).toList());
+        return columns().tree(contexts);
     }
 
-    private Tree tree(Context context) {
-        return Tree.fields()
-                .put("name", context.name())
-                .put("current", isInUse(context))
-                .put("endpoints", value(context, SettingName.ENDPOINTS))
-                .put("user", value(context, SettingName.USER))
-                .put("protected", isProtected(context))
-                .build();
+    private RowLayout<Context> columns() {
+        return new RowLayout<Context>()
+                .cell("current", context -> isInUse(context) ? "*" : "")
+                .text("name", Context::name)
+                .flag("current", this::isInUse)
+                .notInTable()
+                .text("endpoints", context -> value(context, SettingName.ENDPOINTS))
+                .text("user", context -> value(context, SettingName.USER))
+                .flag("protected", this::isProtected)
+                .shownAs(context -> isProtected(context) ? "yes" : "");
     }
 
     @Override
     public Table table() {
-        List<List<String>> rows = contexts.stream()
-                .map(context -> List.of(
-                        isInUse(context) ? "*" : "",
-                        context.name(),
-                        value(context, SettingName.ENDPOINTS),
-                        value(context, SettingName.USER),
-                        isProtected(context) ? "yes" : ""))
-                .toList();
-        return Table.leftAligned(List.of("current", "name", "endpoints", "user", "protected"), rows);
+        return columns().table(contexts);
     }
 
     @Override

@@ -14,15 +14,7 @@ record Listing(List<String> columns, List<List<String>> rows) implements TableVi
 
     @Override
     public Tree tree() {
-        return Tree.array(rows.stream().map(this::tree).toList());
-    }
-
-    private Tree tree(List<String> row) {
-        Tree.Builder fields = Tree.fields();
-        for (int i = 0; i < row.size(); i++) {
-            fields.put(columns.get(i), row.get(i));
-        }
-        return fields.build();
+        return Tree.array(table().objects(heading -> heading));
     }
 
     @Override

@@ -12,9 +12,10 @@ import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
-import dev.quorate.kernel.output.View;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
@@ -73,35 +74,22 @@ final class CopyKey {
         }
     }
 
-    private record CopiedView(List<Copied> hosts) implements View {
+    private record CopiedView(List<Copied> hosts) implements TableView {
+
+        private static final RowLayout<Copied> COLUMNS = new RowLayout<Copied>()
+                .text("host", Copied::host)
+                .flag("added", Copied::added)
+                .headed("key")
+                .shownAs(Copied::state);
 
         @Override
         public Tree tree() {
-            return Tree.array(hosts.stream()
-                    .map(each -> Tree.fields()
-                            .put("host", each.host())
-                            .put("added", each.added())
-                            .build())
-                    .toList());
+            return COLUMNS.tree(hosts);
         }
 
         @Override
         public Table table() {
-            return Table.leftAligned(
-                    List.of("host", "key"),
-                    hosts.stream()
-                            .map(each -> List.of(each.host(), each.state()))
-                            .toList());
-        }
-
-        @Override
-        public boolean tabular() {
-            return true;
-        }
-
-        @Override
-        public void lines(LineSink out) {
-            hosts.forEach(each -> out.line(each.host() + ", " + each.state()));
+            return COLUMNS.table(hosts);
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.hosts;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
@@ -20,6 +21,17 @@ import java.util.Optional;
 record ExplainedLogs(List<Found> found, int others) implements View {
 
     private static final int SECONDS = "2026-11-20T13:46:57".length();
+
+    private static final RowLayout<Found> COLUMNS = new RowLayout<Found>()
+            .text("line", each -> each.line().text())
+            .number("times", each -> each.entries().size())
+            .texts("hosts", ", ", Found::hosts)
+            .text("last", each -> each.entries().getLast().time() + "Z")
+            .notInTable()
+            .text("cause", each -> each.line().cause())
+            .text("do", each -> each.line().remedy())
+            .text("source", each -> each.line().source())
+            .notInTable();
 
     /** A known line and the entries that contain it, sorted by time. */
     record Found(KnownLogLine line, List<LogEntry> entries) {
@@ -56,33 +68,12 @@ record ExplainedLogs(List<Found> found, int others) implements View {
 
     @Override
     public Tree tree() {
-        return Tree.array(found.stream()
-                .map(each -> Tree.fields()
-                        .put("line", each.line().text())
-                        .put("times", each.entries().size())
-                        .put(
-                                "hosts",
-                                Tree.array(each.hosts().stream().map(Tree::of).toList()))
-                        .put("last", each.entries().getLast().time() + "Z")
-                        .put("cause", each.line().cause())
-                        .put("do", each.line().remedy())
-                        .put("source", each.line().source())
-                        .build())
-                .toList());
+        return COLUMNS.tree(found);
     }
 
     @Override
     public Table table() {
-        return Table.leftAligned(
-                List.of("line", "times", "hosts", "cause", "do"),
-                found.stream()
-                        .map(each -> List.of(
-                                each.line().text(),
-                                Integer.toString(each.entries().size()),
-                                String.join(", ", each.hosts()),
-                                each.line().cause(),
-                                each.line().remedy()))
-                        .toList());
+        return COLUMNS.table(found);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.quorate.feature.admin.hosts;
 
-import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -13,61 +13,37 @@ record FactsView(List<FactsOfHost> hosts) implements TableView {
     /** Hosts report their time in whole seconds, so a smaller difference is not an error. */
     private static final Duration RIGHT = Duration.ofSeconds(2);
 
-    private static final List<String> COLUMNS = List.of(
-            "host",
-            "system",
-            "kernel",
-            "arch",
-            "cpus",
-            "memory",
-            "free disk",
-            "up",
-            "clock",
-            "user",
-            "systemd",
-            "etcd");
+    private static final RowLayout<FactsOfHost> COLUMNS = new RowLayout<FactsOfHost>()
+            .text("host", FactsOfHost::host)
+            .text("system", host -> host.text("system"))
+            .text("kernel", host -> host.text("kernel"))
+            .text("architecture", host -> host.text("architecture"))
+            .headed("arch")
+            .number("processors", host -> host.number("processors"))
+            .headed("cpus")
+            .shownAs(host -> host.text("processors"))
+            .size("memory", host -> host.bytes("memory"))
+            .size("freeDisk", host -> host.bytes("free"))
+            .headed("free disk")
+            .number("uptimeSeconds", host -> host.number("up"))
+            .headed("up")
+            .shownAs(host -> span(Duration.ofSeconds(host.number("up"))))
+            .number("clockAheadSeconds", host -> host.clock().toSeconds())
+            .headed("clock")
+            .shownAs(host -> clock(host.clock()))
+            .text("user", host -> host.text("user"))
+            .number("systemd", host -> host.number("systemd"))
+            .shownAs(host -> host.text("systemd"))
+            .text("etcd", host -> host.text("etcd"));
 
     @Override
     public Tree tree() {
-        return Tree.array(hosts.stream().map(FactsView::tree).toList());
-    }
-
-    private static Tree tree(FactsOfHost host) {
-        return Tree.fields()
-                .put("host", host.host())
-                .put("system", host.text("system"))
-                .put("kernel", host.text("kernel"))
-                .put("architecture", host.text("architecture"))
-                .put("processors", host.number("processors"))
-                .put("memory", host.bytes("memory"))
-                .put("freeDisk", host.bytes("free"))
-                .put("uptimeSeconds", host.number("up"))
-                .put("clockAheadSeconds", host.clock().toSeconds())
-                .put("user", host.text("user"))
-                .put("systemd", host.number("systemd"))
-                .put("etcd", host.text("etcd"))
-                .build();
+        return COLUMNS.tree(hosts);
     }
 
     @Override
     public Table table() {
-        return Table.leftAligned(COLUMNS, hosts.stream().map(FactsView::row).toList());
-    }
-
-    private static List<String> row(FactsOfHost host) {
-        return List.of(
-                host.host(),
-                host.text("system"),
-                host.text("kernel"),
-                host.text("architecture"),
-                host.text("processors"),
-                ByteSize.text(host.bytes("memory")),
-                ByteSize.text(host.bytes("free")),
-                span(Duration.ofSeconds(host.number("up"))),
-                clock(host.clock()),
-                host.text("user"),
-                host.text("systemd"),
-                host.text("etcd"));
+        return COLUMNS.table(hosts);
     }
 
     private static String clock(Duration ahead) {

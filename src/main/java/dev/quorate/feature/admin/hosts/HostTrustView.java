@@ -1,6 +1,7 @@
 package dev.quorate.feature.admin.hosts;
 
 import dev.quorate.adapter.remote.ssh.SeenHostKey;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -10,31 +11,21 @@ import java.util.Locale;
 /** The keys that hosts present, and whether they are known. */
 record HostTrustView(List<SeenHostKey> keys) implements TableView {
 
-    private static final List<String> COLUMNS = List.of("host", "address", "type", "fingerprint", "standing");
+    private static final RowLayout<SeenHostKey> COLUMNS = new RowLayout<SeenHostKey>()
+            .text("host", SeenHostKey::host)
+            .text("address", SeenHostKey::place)
+            .text("type", seen -> seen.key().type())
+            .shownAs(seen -> seen.key().shortType())
+            .text("fingerprint", seen -> seen.key().fingerprint())
+            .text("standing", seen -> seen.standing().name().toLowerCase(Locale.ROOT));
 
     @Override
     public Tree tree() {
-        return Tree.array(keys.stream()
-                .map(key -> Tree.fields()
-                        .put("host", key.host())
-                        .put("address", key.place())
-                        .put("type", key.key().type())
-                        .put("fingerprint", key.key().fingerprint())
-                        .put("standing", standing(key))
-                        .build())
-                .toList());
+        return COLUMNS.tree(keys);
     }
 
     @Override
     public Table table() {
-        return Table.leftAligned(COLUMNS, keys.stream().map(HostTrustView::row).toList());
-    }
-
-    private static List<String> row(SeenHostKey key) {
-        return List.of(key.host(), key.place(), key.key().shortType(), key.key().fingerprint(), standing(key));
-    }
-
-    private static String standing(SeenHostKey key) {
-        return key.standing().name().toLowerCase(Locale.ROOT);
+        return COLUMNS.table(keys);
     }
 }

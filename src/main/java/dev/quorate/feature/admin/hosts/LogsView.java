@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.hosts;
 
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
@@ -17,24 +18,20 @@ record LogsView(List<LogEntry> entries, int width, boolean live) implements View
 
     private static final int MILLISECONDS = "2026-11-20T13:46:57.123".length();
 
+    private static final RowLayout<LogEntry> COLUMNS = new RowLayout<LogEntry>()
+            .text("time", entry -> entry.time() + "Z")
+            .shownAs(LogsView::time)
+            .text("host", LogEntry::host)
+            .text("message", LogEntry::message);
+
     @Override
     public Tree tree() {
-        return Tree.array(entries.stream()
-                .map(entry -> Tree.fields()
-                        .put("time", entry.time() + "Z")
-                        .put("host", entry.host())
-                        .put("message", entry.message())
-                        .build())
-                .toList());
+        return COLUMNS.tree(entries);
     }
 
     @Override
     public Table table() {
-        return Table.leftAligned(
-                List.of("time", "host", "message"),
-                entries.stream()
-                        .map(entry -> List.of(time(entry), entry.host(), entry.message()))
-                        .toList());
+        return COLUMNS.table(entries);
     }
 
     @Override

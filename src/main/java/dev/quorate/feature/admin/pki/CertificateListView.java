@@ -2,18 +2,16 @@ package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /** Certificates, one row each. */
 record CertificateListView(List<Row> rows, Instant now) implements TableView {
-
-    private static final List<String> COLUMNS =
-            List.of("NAME", "PROFILE", "SUBJECT", "SANS", "KEY", "SERIAL", "DAYS LEFT", "CA", "STATE", "INSTALLED");
 
     /**
      * @param name in the store, or that of the member that serves it
@@ -25,62 +23,51 @@ record CertificateListView(List<Row> rows, Instant now) implements TableView {
         Row {
             installed = List.copyOf(installed);
         }
+
+        private List<String> names(Function<AlternativeName, String> form) {
+            return certificate.names().stream().map(form).toList();
+        }
+
+        private String authority() {
+            return certificate.issuer().commonName().orElseGet(certificate.issuer()::toString);
+        }
     }
 
     CertificateListView {
         rows = List.copyOf(rows);
     }
 
+    private RowLayout<Row> columns() {
+        return new RowLayout<Row>()
+                .text("name", Row::name)
+                .text("profile", Row::profile)
+                .text("subject", row -> row.certificate().subject().toString())
+                .texts("sans", " ", row -> row.names(AlternativeName::toString))
+                .shownAs(row -> String.join(" ", row.names(AlternativeName::value)))
+                .text("key", row -> row.certificate().keyText())
+                .text("serial", row -> row.certificate().serialText())
+                .text(
+                        "notBefore",
+                        row -> row.certificate().validity().notBefore().toString())
+                .notInTable()
+                .text("notAfter", row -> row.certificate().validity().notAfter().toString())
+                .notInTable()
+                .number("daysLeft", row -> row.certificate().validity().daysLeft(now))
+                .headed("days left")
+                .text("issuer", row -> row.certificate().issuer().toString())
+                .headed("ca")
+                .shownAs(Row::authority)
+                .text("state", Row::state)
+                .texts("installed", " ", Row::installed);
+    }
+
     @Override
     public Tree tree() {
-        return Tree.fields()
-                .put("certificates", Tree.array(rows.stream().map(this::tree).toList()))
-                .build();
-    }
-
-    private Tree tree(Row row) {
-        Certificate certificate = row.certificate();
-        return Tree.fields()
-                .put("name", row.name())
-                .put("profile", row.profile())
-                .put("subject", certificate.subject().toString())
-                .put(
-                        "sans",
-                        texts(certificate.names().stream()
-                                .map(AlternativeName::toString)
-                                .toList()))
-                .put("key", certificate.keyText())
-                .put("serial", certificate.serialText())
-                .put("notBefore", certificate.validity().notBefore().toString())
-                .put("notAfter", certificate.validity().notAfter().toString())
-                .put("daysLeft", certificate.validity().daysLeft(now))
-                .put("issuer", certificate.issuer().toString())
-                .put("state", row.state())
-                .put("installed", texts(row.installed()))
-                .build();
-    }
-
-    private static Tree texts(List<String> values) {
-        return Tree.array(values.stream().map(Tree::of).toList());
+        return Tree.fields().put("certificates", columns().tree(rows)).build();
     }
 
     @Override
     public Table table() {
-        return Table.leftAligned(COLUMNS, rows.stream().map(this::cells).toList());
-    }
-
-    private List<String> cells(Row row) {
-        Certificate certificate = row.certificate();
-        return List.of(
-                row.name(),
-                row.profile(),
-                certificate.subject().toString(),
-                certificate.names().stream().map(AlternativeName::value).collect(Collectors.joining(" ")),
-                certificate.keyText(),
-                certificate.serialText(),
-                Long.toString(certificate.validity().daysLeft(now)),
-                certificate.issuer().commonName().orElseGet(certificate.issuer()::toString),
-                row.state(),
-                String.join(" ", row.installed()));
+        return columns().table(rows).withUpperCaseColumns();
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.feature.admin.pki.LintTarget.Need;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.FindingsView;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
@@ -14,8 +15,16 @@ import java.util.stream.Collectors;
 /** The matrix of hosts and certificates, followed by the findings. */
 record LintView(List<Row> rows, FindingsView findings) implements View {
 
-    private static final List<String> COLUMNS =
-            List.of("MEMBER", "HOST", "FROM", "FOR CLIENTS", "COVERED", "FOR PEERS", "COVERED");
+    private static final RowLayout<Row> COLUMNS = new RowLayout<Row>()
+            .text("member", Row::member)
+            .text("host", Row::host)
+            .texts("from", " ", Row::from)
+            .optionalField("clients", row -> Optional.of(tree(row.server())))
+            .cell("for clients", row -> row.server().name())
+            .cell("covered", row -> row.server().answer())
+            .optionalField("peers", row -> Optional.of(tree(row.peer())))
+            .cell("for peers", row -> row.peer().name())
+            .cell("covered", row -> row.peer().answer());
 
     /**
      * @param host name or address by which the member is reached
@@ -56,18 +65,8 @@ record LintView(List<Row> rows, FindingsView findings) implements View {
     @Override
     public Tree tree() {
         return Tree.fields()
-                .put("matrix", Tree.array(rows.stream().map(LintView::tree).toList()))
+                .put("matrix", COLUMNS.tree(rows))
                 .put("findings", findings.findingsTree())
-                .build();
-    }
-
-    private static Tree tree(Row row) {
-        return Tree.fields()
-                .put("member", row.member())
-                .put("host", row.host())
-                .put("from", Tree.array(row.from().stream().map(Tree::of).toList()))
-                .put("clients", tree(row.server()))
-                .put("peers", tree(row.peer()))
                 .build();
     }
 
@@ -81,19 +80,7 @@ record LintView(List<Row> rows, FindingsView findings) implements View {
 
     @Override
     public Table table() {
-        return Table.leftAligned(COLUMNS, rows.stream().map(LintView::cells).toList())
-                .withCaption(caption());
-    }
-
-    private static List<String> cells(Row row) {
-        return List.of(
-                row.member(),
-                row.host(),
-                String.join(" ", row.from()),
-                row.server().name(),
-                row.server().answer(),
-                row.peer().name(),
-                row.peer().answer());
+        return COLUMNS.table(rows).withUpperCaseColumns().withCaption(caption());
     }
 
     private String caption() {

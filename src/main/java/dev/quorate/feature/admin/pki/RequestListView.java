@@ -2,62 +2,49 @@ package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.CertificateRequest;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /** The certificates that a command would issue. */
 record RequestListView(List<CertificateRequest> requests) implements TableView {
 
-    private static final List<String> COLUMNS =
-            List.of("WOULD ISSUE", "PROFILE", "SUBJECT", "SANS", "KEY", "DAYS", "FILES");
+    private static final RowLayout<CertificateRequest> COLUMNS = new RowLayout<CertificateRequest>()
+            .text("name", CertificateRequest::name)
+            .headed("would issue")
+            .text("profile", request -> request.profile().word())
+            .text("subject", request -> request.subject().toString())
+            .texts("sans", " ", request -> names(request, AlternativeName::toString))
+            .shownAs(request -> String.join(" ", names(request, AlternativeName::value)))
+            .text("key", request -> request.keyType().word())
+            .number("days", request -> request.validity().toDays())
+            .text("certificateFile", request -> request.files().certificate())
+            .notInTable()
+            .text("keyFile", request -> request.files().key())
+            .notInTable()
+            .cell(
+                    "files",
+                    request -> request.files().certificate() + " "
+                            + request.files().key());
 
     RequestListView {
         requests = List.copyOf(requests);
     }
 
-    private static List<String> cells(CertificateRequest request) {
-        return List.of(
-                request.name(),
-                request.profile().word(),
-                request.subject().toString(),
-                request.names().stream().map(AlternativeName::value).collect(Collectors.joining(" ")),
-                request.keyType().word(),
-                Long.toString(request.validity().toDays()),
-                request.files().certificate() + " " + request.files().key());
+    private static List<String> names(CertificateRequest request, Function<AlternativeName, String> form) {
+        return request.names().stream().map(form).toList();
     }
 
     @Override
     public Tree tree() {
-        return Tree.fields()
-                .put(
-                        "requests",
-                        Tree.array(requests.stream().map(RequestListView::tree).toList()))
-                .build();
-    }
-
-    private static Tree tree(CertificateRequest request) {
-        return Tree.fields()
-                .put("name", request.name())
-                .put("profile", request.profile().word())
-                .put("subject", request.subject().toString())
-                .put(
-                        "sans",
-                        Tree.array(request.names().stream()
-                                .map(name -> Tree.of(name.toString()))
-                                .toList()))
-                .put("key", request.keyType().word())
-                .put("days", request.validity().toDays())
-                .put("certificateFile", request.files().certificate())
-                .put("keyFile", request.files().key())
-                .build();
+        return Tree.fields().put("requests", COLUMNS.tree(requests)).build();
     }
 
     @Override
     public Table table() {
-        return Table.leftAligned(
-                COLUMNS, requests.stream().map(RequestListView::cells).toList());
+        return COLUMNS.table(requests).withUpperCaseColumns();
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
@@ -20,6 +21,13 @@ import java.util.Optional;
  */
 record KeyListView(List<KeyGroup> groups, Optional<KeyGroup> rest) implements View {
 
+    static final RowLayout<KeyGroup> COLUMNS = new RowLayout<KeyGroup>()
+            .text("prefix", group -> group.prefix().text())
+            .shownAs(KeyListView::name)
+            .number("keys", KeyGroup::count)
+            .size("estimated_bytes", KeyGroup::bytes)
+            .headed("about");
+
     /** The level below {@code prefix}, with at most {@code most} entries. */
     static KeyListView of(Keys keys, Bytes prefix, int most) {
         PrefixSizes sizes = new PrefixSizes(keys);
@@ -29,19 +37,14 @@ record KeyListView(List<KeyGroup> groups, Optional<KeyGroup> rest) implements Vi
 
     @Override
     public Tree tree() {
-        Tree.Builder fields = Tree.fields()
-                .put("entries", Tree.array(groups.stream().map(SpaceView::tree).toList()));
+        Tree.Builder fields = Tree.fields().put("entries", COLUMNS.tree(groups));
         rest.ifPresent(more -> fields.put("more_keys", more.count()));
         return fields.build();
     }
 
     @Override
     public Table table() {
-        return Table.leftAligned(
-                List.of("prefix", "keys", "about"),
-                groups.stream()
-                        .map(group -> List.of(name(group), String.valueOf(group.count()), ByteSize.text(group.bytes())))
-                        .toList());
+        return COLUMNS.table(groups);
     }
 
     @Override

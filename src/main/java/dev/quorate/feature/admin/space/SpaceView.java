@@ -8,6 +8,7 @@ import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
@@ -22,27 +23,32 @@ import java.util.Locale;
  */
 record SpaceView(SpaceReport report, boolean atTerminal) implements View {
 
-    private static final List<String> COLUMNS = List.of("member", "size", "in use", "free", "quota", "full");
-    private static final List<String> HEADINGS =
-            List.of("member", "size", "in use", "freed by defrag", "quota", "full");
     private static final int KEY_WIDTH = 44;
 
     static SpaceView of(SpaceReport report, Invocation line) {
         return new SpaceView(report, line.format() == OutputFormat.AUTO);
     }
 
+    private RowLayout<MemberSpace> columns() {
+        return new RowLayout<MemberSpace>()
+                .text("name", MemberSpace::member)
+                .headed("member")
+                .size("db_size", MemberSpace::size)
+                .headed("size")
+                .size("db_size_in_use", MemberSpace::used)
+                .headed("in use")
+                .cell(atTerminal ? "freed by defrag" : "free", member -> percent(member.fragmented()))
+                .optionalField("db_quota", member -> member.quota().map(Tree::of))
+                .headed("quota")
+                .shownAs(member -> member.quota().map(ByteSize::text).orElse("unknown"))
+                .cell("full", member -> member.full().map(SpaceView::percent).orElse("unknown"));
+    }
+
     @Override
     public Tree tree() {
         Tree.Builder fields = Tree.fields()
-                .put(
-                        "members",
-                        Tree.array(
-                                report.members().stream().map(SpaceView::tree).toList()))
-                .put(
-                        "prefixes",
-                        Tree.array(report.keys().groups().stream()
-                                .map(SpaceView::tree)
-                                .toList()))
+                .put("members", columns().tree(report.members()))
+                .put("prefixes", KeyListView.COLUMNS.tree(report.keys().groups()))
                 .put(
                         "rewritten_keys",
                         Tree.array(report.keys().rewritten().stream()
@@ -66,39 +72,9 @@ record SpaceView(SpaceReport report, boolean atTerminal) implements View {
         return fields.put("next", report.next()).build();
     }
 
-    private static Tree tree(MemberSpace member) {
-        Tree.Builder fields = Tree.fields()
-                .put("name", member.member())
-                .put("db_size", member.size())
-                .put("db_size_in_use", member.used());
-        member.quota().ifPresent(quota -> fields.put("db_quota", quota));
-        return fields.build();
-    }
-
-    static Tree tree(KeyGroup group) {
-        return Tree.fields()
-                .put("prefix", group.prefix().text())
-                .put("keys", group.count())
-                .put("estimated_bytes", group.bytes())
-                .build();
-    }
-
     @Override
     public Table table() {
-        return Table.leftAligned(
-                        atTerminal ? HEADINGS : COLUMNS,
-                        report.members().stream().map(SpaceView::row).toList())
-                .withCaption(String.join("\n", caption()));
-    }
-
-    private static List<String> row(MemberSpace member) {
-        return List.of(
-                member.member(),
-                ByteSize.text(member.size()),
-                ByteSize.text(member.used()),
-                percent(member.fragmented()),
-                member.quota().map(ByteSize::text).orElse("unknown"),
-                member.full().map(SpaceView::percent).orElse("unknown"));
+        return columns().table(report.members()).withCaption(String.join("\n", caption()));
     }
 
     private static String percent(double value) {

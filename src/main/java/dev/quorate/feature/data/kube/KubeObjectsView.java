@@ -3,8 +3,8 @@ package dev.quorate.feature.data.kube;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.format.kubernetes.KubeObject;
 import dev.quorate.format.kubernetes.KubeValue;
-import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.MappedRows;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -12,6 +12,19 @@ import java.util.List;
 
 /** The objects of one resource, which are decoded while they are written. */
 record KubeObjectsView(KubeRegistry registry, Iterable<KeyValue> objects) implements TableView {
+    private static final RowLayout<Row> COLUMNS = new RowLayout<Row>()
+            .text("key", row -> row.stored().key().text())
+            .notInTable()
+            .text("namespace", row -> row.name().namespace())
+            .text("name", row -> row.name().name())
+            .text("kind", row -> row.value().description())
+            .shownAs(row -> row.value().description() + (row.terminating() ? " (terminating)" : ""))
+            .flag("terminating", Row::terminating)
+            .notInTable()
+            .size("size", Row::size)
+            .number("revision", row -> row.stored().modRevision())
+            .text("created", Row::created);
+
     private record Row(KeyValue stored, KubeRegistry.ObjectName name, KubeValue value) {
         int size() {
             return stored.key().length() + stored.value().length();
@@ -25,45 +38,19 @@ record KubeObjectsView(KubeRegistry registry, Iterable<KeyValue> objects) implem
             return value instanceof KubeObject object
                     && !object.metadata("deletionTimestamp").isEmpty();
         }
-
-        Tree tree() {
-            return Tree.fields()
-                    .put("key", stored.key().text())
-                    .put("namespace", name.namespace())
-                    .put("name", name.name())
-                    .put("kind", value.description())
-                    .put("terminating", terminating())
-                    .put("size", size())
-                    .put("revision", stored.modRevision())
-                    .put("created", created())
-                    .build();
-        }
-
-        List<String> cells() {
-            return List.of(
-                    name.namespace(),
-                    name.name(),
-                    value.description() + (terminating() ? " (terminating)" : ""),
-                    ByteSize.text(size()),
-                    Long.toString(stored.modRevision()),
-                    created());
-        }
     }
 
     @Override
     public Tree tree() {
-        return Tree.array(new MappedRows<>(objects, stored -> row(stored).tree()));
+        return COLUMNS.tree(rows());
     }
 
     @Override
     public Table table() {
-        return Table.leftAligned(
-                        List.of("namespace", "name", "kind", "size", "revision", "created"),
-                        new MappedRows<>(objects, stored -> row(stored).cells()))
-                .withExpendable(List.of("created", "revision"));
+        return COLUMNS.table(rows()).withExpendable(List.of("created", "revision"));
     }
 
-    private Row row(KeyValue stored) {
-        return new Row(stored, registry.nameOf(stored), registry.decode(stored));
+    private Iterable<Row> rows() {
+        return new MappedRows<>(objects, stored -> new Row(stored, registry.nameOf(stored), registry.decode(stored)));
     }
 }

@@ -5,8 +5,8 @@ import dev.quorate.adapter.etcd.Leases;
 import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.kernel.output.MappedRows;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -18,6 +18,14 @@ import java.util.stream.Collectors;
 record MasterLeasesView(List<MasterLease> leases) implements TableView {
     /** An API server renews its key every 10 seconds, with a lease of 15. A much longer lease is not from an API server. */
     private static final long LONGEST_TTL = 120;
+
+    private static final RowLayout<MasterLease> COLUMNS = new RowLayout<MasterLease>()
+            .text("address", MasterLease::address)
+            .number("ttl", MasterLease::ttl)
+            .shownAs(lease -> lease.ttl() < 0 ? "" : lease.ttl() + "s")
+            .flag("stale", MasterLease::stale)
+            .notInTable()
+            .text("state", MasterLease::state);
 
     /** @param ttl seconds left; negative if the lease has ended or there is none */
     record MasterLease(String address, KeyValue stored, long ttl) {
@@ -66,24 +74,11 @@ record MasterLeasesView(List<MasterLease> leases) implements TableView {
 
     @Override
     public Tree tree() {
-        return Tree.array(new MappedRows<>(
-                leases,
-                lease -> Tree.fields()
-                        .put("address", lease.address())
-                        .put("ttl", lease.ttl())
-                        .put("stale", lease.stale())
-                        .put("state", lease.state())
-                        .build()));
+        return COLUMNS.tree(leases);
     }
 
     @Override
     public Table table() {
-        return Table.leftAligned(
-                        List.of("address", "ttl", "state"),
-                        new MappedRows<>(
-                                leases,
-                                lease -> List.of(
-                                        lease.address(), lease.ttl() < 0 ? "" : lease.ttl() + "s", lease.state())))
-                .withCaption(leases.isEmpty() ? "no API server is registered" : "");
+        return COLUMNS.table(leases).withCaption(leases.isEmpty() ? "no API server is registered" : "");
     }
 }

@@ -4,7 +4,7 @@ import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.kernel.output.ByteSize;
-import dev.quorate.kernel.output.MappedRows;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -18,6 +18,17 @@ import java.util.StringJoiner;
 
 /** The number and size of the objects of each resource, largest first. */
 record ResourceSizesView(List<Total> totals) implements TableView {
+    private static final RowLayout<Total> COLUMNS = new RowLayout<Total>()
+            .text("resource", total -> total.resource().name())
+            .number("objects", Total::objects)
+            .size("size", Total::size)
+            .size("largest", Total::largest)
+            .flag("custom", total -> total.resource().isCustom())
+            .notInTable()
+            .number("encrypted", Total::encrypted)
+            .notInTable()
+            .cell("note", ResourceSizesView::note);
+
     /** Sizes are in bytes, of keys and values. */
     record Total(KubeResource resource, long objects, long size, long largest, long encrypted) {
         Total plus(Total other) {
@@ -54,31 +65,20 @@ record ResourceSizesView(List<Total> totals) implements TableView {
 
     @Override
     public Tree tree() {
-        return Tree.array(new MappedRows<>(
-                totals,
-                total -> Tree.fields()
-                        .put("resource", total.resource().name())
-                        .put("objects", total.objects())
-                        .put("size", total.size())
-                        .put("largest", total.largest())
-                        .put("custom", total.resource().isCustom())
-                        .put("encrypted", total.encrypted())
-                        .build()));
+        return COLUMNS.tree(totals);
     }
 
     @Override
     public Table table() {
         long objects = totals.stream().mapToLong(Total::objects).sum();
         long size = totals.stream().mapToLong(Total::size).sum();
-        return Table.leftAligned(
-                        List.of("resource", "objects", "size", "largest", "note"),
-                        new MappedRows<>(totals, ResourceSizesView::row))
+        return COLUMNS.table(totals)
                 .withExpendable(List.of("largest"))
                 .withCaption(String.format(
                         Locale.ROOT, "objects: %,d, size without history: %s", objects, ByteSize.text(size)));
     }
 
-    private static List<String> row(Total total) {
+    private static String note(Total total) {
         StringJoiner note = new StringJoiner("; ");
         if (total.resource().isCustom()) {
             note.add("custom");
@@ -86,11 +86,6 @@ record ResourceSizesView(List<Total> totals) implements TableView {
         if (total.encrypted() > 0) {
             note.add(total.encrypted() + " encrypted");
         }
-        return List.of(
-                total.resource().name(),
-                Long.toString(total.objects()),
-                ByteSize.text(total.size()),
-                ByteSize.text(total.largest()),
-                note.toString());
+        return note.toString();
     }
 }

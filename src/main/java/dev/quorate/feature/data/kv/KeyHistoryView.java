@@ -3,10 +3,9 @@ package dev.quorate.feature.data.kv;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.format.kubernetes.KubeValue;
-import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
-import dev.quorate.kernel.output.View;
 import dev.quorate.session.view.KeyValueView;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The versions of a key, or the changes below a prefix, oldest first. They have no times, because etcd does not record any. */
-record KeyHistoryView(KeyHistory.Found history, boolean hex, boolean decodes) implements View {
+record KeyHistoryView(KeyHistory.Found history, boolean hex, boolean decodes) implements TableView {
 
     private static final List<String> COLUMNS = List.of("revision", "event", "version", "lease", "value");
 
@@ -40,11 +39,6 @@ record KeyHistoryView(KeyHistory.Found history, boolean hex, boolean decodes) im
 
     private static String word(WatchEvent version) {
         return version.type().name();
-    }
-
-    @Override
-    public boolean tabular() {
-        return true;
     }
 
     @Override
@@ -80,15 +74,5 @@ record KeyHistoryView(KeyHistory.Found history, boolean hex, boolean decodes) im
     private String value(KeyValue keyValue) {
         Optional<String> summary = decodes && !hex ? KubeValue.summary(keyValue) : Optional.empty();
         return summary.orElseGet(() -> KeyValueView.cell(keyValue.value(), hex));
-    }
-
-    @Override
-    public void lines(LineSink out) {
-        table().writeLines(out);
-    }
-
-    @Override
-    public void fields(LineSink out) {
-        table().writeFields(out);
     }
 }

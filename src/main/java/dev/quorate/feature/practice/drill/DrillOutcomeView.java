@@ -1,6 +1,7 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.base.time.GoDuration;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -12,6 +13,13 @@ import java.util.Optional;
 
 /** The checks of a drill, and how long the repair took. */
 record DrillOutcomeView(DrillRecord record, List<DrillResult> results) implements TableView {
+
+    private static final RowLayout<DrillResult> COLUMNS = new RowLayout<DrillResult>()
+            .text("check", DrillResult::check)
+            .flag("passed", DrillResult::passed)
+            .headed("result")
+            .shownAs(result -> result.passed() ? "ok" : "failed")
+            .text("found", DrillResult::found);
 
     boolean passed() {
         return DrillResult.allPassed(results);
@@ -25,23 +33,13 @@ record DrillOutcomeView(DrillRecord record, List<DrillResult> results) implement
     public Tree tree() {
         Tree.Builder fields = Tree.fields().put("drill", record.drill().word()).put("passed", passed());
         time().ifPresent(time -> fields.put("seconds_to_healthy", time.toSeconds()));
-        return fields.put(
-                        "checks",
-                        Tree.array(results.stream()
-                                .map(each -> Tree.fields()
-                                        .put("check", each.check())
-                                        .put("passed", each.passed())
-                                        .put("found", each.found())
-                                        .build())
-                                .toList()))
-                .build();
+        return fields.put("checks", COLUMNS.tree(results)).build();
     }
 
     @Override
     public Table table() {
-        List<List<String>> rows = new ArrayList<>();
-        results.forEach(each -> rows.add(List.of(each.check(), each.passed() ? "ok" : "failed", each.found())));
-        time().ifPresent(time -> rows.add(List.of("disaster to healthy", "ok", GoDuration.brief(time))));
-        return Table.leftAligned(List.of("check", "result", "found"), rows);
+        List<DrillResult> rows = new ArrayList<>(results);
+        time().ifPresent(time -> rows.add(new DrillResult("disaster to healthy", true, GoDuration.brief(time))));
+        return COLUMNS.table(rows);
     }
 }

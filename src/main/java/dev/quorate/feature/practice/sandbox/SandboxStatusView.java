@@ -3,70 +3,47 @@ package dev.quorate.feature.practice.sandbox;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
-import dev.quorate.kernel.output.View;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Shows the members of the sandbox and the state of their processes. */
-record SandboxStatusView(List<MemberStatus> members) implements View {
+record SandboxStatusView(List<MemberStatus> members) implements TableView {
 
     private static final DateTimeFormatter SINCE =
             DateTimeFormatter.ofPattern("MM-dd HH:mm'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final List<String> COLUMNS = List.of("name", "state", "pid", "since", "client", "peer", "data");
+    private static final RowLayout<MemberStatus> COLUMNS = new RowLayout<MemberStatus>()
+            .text("name", MemberStatus::name)
+            .text("state", MemberStatus::state)
+            .optionalField("pid", member -> pid(member).map(Tree::of))
+            .shownAs(member -> pid(member).map(String::valueOf).orElse(""))
+            .optionalField("since", member -> since(member).map(time -> Tree.of(time.toString())))
+            .shownAs(member -> since(member).map(SINCE::format).orElse(""))
+            .text("clientURL", MemberStatus::clientUrl)
+            .headed("client")
+            .shownAs(member -> new Endpoint(member.clientUrl()).authority())
+            .text("peerURL", MemberStatus::peerUrl)
+            .headed("peer")
+            .shownAs(member -> new Endpoint(member.peerUrl()).authority())
+            .number("dataSize", MemberStatus::dataSize)
+            .headed("data")
+            .shownAs(member -> String.format(Locale.ROOT, "%.1f MB", member.dataSize() / 1e6));
 
     @Override
     public Tree tree() {
-        return Tree.array(members.stream().map(SandboxStatusView::tree).toList());
-    }
-
-    private static Tree tree(MemberStatus member) {
-        Tree.Builder fields = Tree.fields().put("name", member.name()).put("state", member.state());
-        member.service()
-                .process()
-                .ifPresent(process -> fields.put("pid", process.pid())
-                        .put("since", process.since().toString()));
-        return fields.put("clientURL", member.clientUrl())
-                .put("peerURL", member.peerUrl())
-                .put("dataSize", member.dataSize())
-                .build();
+        return COLUMNS.tree(members);
     }
 
     @Override
     public Table table() {
-        return Table.leftAligned(
-                        COLUMNS, members.stream().map(SandboxStatusView::row).toList())
-                .withExpendable(List.of("peer"));
-    }
-
-    @Override
-    public boolean tabular() {
-        return true;
-    }
-
-    @Override
-    public void lines(LineSink out) {
-        members.forEach(member -> out.line(String.join(", ", row(member))));
-    }
-
-    private static List<String> row(MemberStatus member) {
-        return List.of(
-                member.name(),
-                member.state(),
-                member.service()
-                        .process()
-                        .map(process -> Long.toString(process.pid()))
-                        .orElse(""),
-                member.service()
-                        .process()
-                        .map(process -> SINCE.format(process.since()))
-                        .orElse(""),
-                new Endpoint(member.clientUrl()).authority(),
-                new Endpoint(member.peerUrl()).authority(),
-                String.format(Locale.ROOT, "%.1f MB", member.dataSize() / 1e6));
+        return COLUMNS.table(members).withExpendable(List.of("peer"));
     }
 
     @Override
@@ -83,5 +60,13 @@ record SandboxStatusView(List<MemberStatus> members) implements View {
             out.line("\"DataSize\" : " + member.dataSize());
             out.line("");
         }
+    }
+
+    private static Optional<Long> pid(MemberStatus member) {
+        return member.service().process().map(process -> process.pid());
+    }
+
+    private static Optional<Instant> since(MemberStatus member) {
+        return member.service().process().map(process -> process.since());
     }
 }

@@ -1,7 +1,6 @@
 package dev.quorate.kernel.output.filter;
 
 import dev.quorate.kernel.output.Compat;
-import dev.quorate.kernel.output.MappedRows;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -26,21 +25,12 @@ public record FilteredView(View view, List<TableFilter> filters) implements Tabl
 
     @Override
     public Tree tree() {
-        Table table = table();
-        return Tree.array(new MappedRows<>(table.rows(), row -> fields(table.columns(), row)));
+        return Tree.array(table().objects(Columns::typed));
     }
 
     @Override
     public boolean live() {
         return view.live();
-    }
-
-    private static Tree fields(List<String> columns, List<String> row) {
-        Tree.Builder fields = Tree.fields();
-        for (int index = 0; index < row.size(); index++) {
-            fields.put(Columns.typed(columns.get(index)), row.get(index));
-        }
-        return fields.build();
     }
 
     @Override
