@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.springframework.shell.core.InputReader;
 import org.springframework.shell.core.command.CommandContext;
 import org.springframework.shell.core.command.CommandRegistry;
 
@@ -79,17 +78,17 @@ public final class CommandCatalog {
         return shownColumns;
     }
 
-    /** The context in which {@code line} runs: its options and arguments, all commands, its output and its input. */
-    public CommandContext context(ParsedLine line, OutputStream output, InputReader input) {
+    /** The context in which {@code line} runs: its options and arguments, all commands, its output and its invocation. */
+    public CommandContext context(ParsedLine line, OutputStream output, Invocation invocation) {
         PrintWriter writer = new PrintWriter(output, false, StandardCharsets.UTF_8);
-        return new CommandContext(ParsedInputs.of(line), registry, writer, input);
+        return new CommandContext(ParsedInputs.of(line), registry, writer, new LineInput(invocation));
     }
 
-    /** Runs the command of {@code line}. Spring Shell's executor is not used, because it wraps what a command throws. */
-    public void execute(CommandContext context, Invocation line) throws Exception {
-        String words = line.command().words();
+    /** Runs the command of {@code context}. Spring Shell's executor is not used, because it wraps what a command throws. */
+    public void execute(CommandContext context) throws Exception {
+        String words = ParsedInputs.words(context.parsedInput());
         named(words)
                 .orElseThrow(() -> new IllegalArgumentException(words + " is not in the catalog"))
-                .execute(context, line);
+                .execute(context);
     }
 }

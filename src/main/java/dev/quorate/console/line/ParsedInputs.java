@@ -21,6 +21,13 @@ final class ParsedInputs {
         return new ParsedInput(words.getFirst(), words.subList(1, words.size()), options(line), arguments(line));
     }
 
+    /** The full name of the command. */
+    static String words(ParsedInput input) {
+        List<String> words = new ArrayList<>(input.subCommands());
+        words.addFirst(input.commandName());
+        return String.join(" ", words);
+    }
+
     private static List<CommandOption> options(ParsedLine line) {
         List<CommandOption> options = new ArrayList<>();
         for (Flag<?> flag : line.flags().keySet()) {

@@ -1,7 +1,6 @@
 package dev.quorate.console.line;
 
 import dev.quorate.kernel.command.CommandSpec;
-import dev.quorate.kernel.command.Invocation;
 import org.springframework.shell.core.command.AbstractCommand;
 import org.springframework.shell.core.command.CommandContext;
 import org.springframework.shell.core.command.CommandOption;
@@ -9,9 +8,6 @@ import org.springframework.shell.core.command.ExitStatus;
 
 /** A declared command in Spring Shell's registry. */
 final class QuorateCommand extends AbstractCommand {
-
-    /** A context holds only text and cannot be extended, so the typed values for the handler accompany it here. */
-    private static final ScopedValue<Invocation> INVOCATION = ScopedValue.newInstance();
 
     private final CommandSpec spec;
     private final int position;
@@ -33,10 +29,6 @@ final class QuorateCommand extends AbstractCommand {
         return position;
     }
 
-    void execute(CommandContext context, Invocation line) throws Exception {
-        ScopedValue.where(INVOCATION, line).call(() -> execute(context));
-    }
-
     /** The binder turns a request for help into the {@code help} command. What is left, {@code --help=false}, is none. */
     @Override
     protected boolean isHelp(CommandOption option) {
@@ -45,7 +37,7 @@ final class QuorateCommand extends AbstractCommand {
 
     @Override
     public ExitStatus doExecute(CommandContext context) throws Exception {
-        spec.handler().run(INVOCATION.get());
+        spec.handler().run(LineInput.invocationIn(context));
         return ExitStatus.OK;
     }
 }

@@ -5,28 +5,15 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.ParsedLine;
 import dev.quorate.kernel.command.EndOfInputException;
 import java.util.stream.Collectors;
-import org.springframework.shell.core.InputReader;
 
 /** Reads the answers to the questions of {@code line}, from the terminal or from standard input. */
-record OperatorInput(ParsedLine line, ProtectionGuard guard, Streams streams) implements InputReader {
+record OperatorInput(ParsedLine line, ProtectionGuard guard, Streams streams) {
 
-    @Override
-    public String readInput() {
-        return readInput("");
-    }
-
-    @Override
-    public char[] readPassword() {
-        return readPassword("");
-    }
-
-    @Override
-    public String readInput(String prompt) {
+    String readInput(String prompt) {
         return guard.asking(line, () -> streams.questions().readLine(prompt));
     }
 
-    @Override
-    public char[] readPassword(String prompt) {
+    char[] readPassword(String prompt) {
         try {
             return guard.asking(line, () -> streams.questions().readSecret(prompt));
         } catch (EndOfInputException e) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.testing.FakeInvocation;
@@ -16,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.springframework.shell.core.InputReader;
 import org.springframework.shell.core.command.Command;
 import org.springframework.shell.core.command.CommandArgument;
 import org.springframework.shell.core.command.CommandContext;
@@ -24,9 +24,8 @@ import org.springframework.shell.core.command.CommandOption;
 
 class CommandCatalogTest {
 
-    private static final InputReader NO_INPUT = new InputReader() {};
-
     private final List<String> ran = new ArrayList<>();
+    private final List<Invocation> received = new ArrayList<>();
     private final IOException failure = new IOException("disk full");
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final CommandCatalog catalog = new CommandCatalog(List.of(
@@ -35,7 +34,7 @@ class CommandCatalogTest {
                     .alias("member join")
                     .arguments(Argument.required("NAME", ValueTypes.TEXT, "its name"))
                     .flags(Flag.bool("learner", "no vote"), Flag.repeated("url", ValueTypes.TEXT, "a URL"))
-                    .runs(line -> ran.add("member add")),
+                    .runs(received::add),
             CommandSpec.named("old", "Is hidden").hide().runs(line -> ran.add("old")),
             CommandSpec.named("fail", "Fails").runs(line -> {
                 throw failure;
@@ -56,7 +55,7 @@ class CommandCatalogTest {
 
     @Test
     void theContextHoldsTheLineAndAllCommands() throws BindException {
-        CommandContext context = catalog.context(bind("member join etcd4 --learner --url a --url=b"), output, NO_INPUT);
+        CommandContext context = context("member join etcd4 --learner --url a --url=b");
 
         assertThat(context.parsedInput().commandName()).isEqualTo("member");
         assertThat(context.parsedInput().subCommands()).containsExactly("add");
@@ -73,11 +72,25 @@ class CommandCatalogTest {
 
     @Test
     void theContextWritesToTheOutputOfTheLine() throws BindException {
-        CommandContext context = catalog.context(bind("version"), output, NO_INPUT);
+        CommandContext context = context("version");
 
         context.outputWriter().append("größe").flush();
 
         assertThat(output.toString(StandardCharsets.UTF_8)).isEqualTo("größe");
+    }
+
+    @Test
+    void theHandlerGetsTheInvocationOfItsContext() throws Exception {
+        ParsedLine line = bind("member join etcd4");
+        Invocation first = new FakeInvocation(line, OutputFormat.SIMPLE);
+        Invocation second = new FakeInvocation(line, OutputFormat.JSON);
+        CommandContext earlier = catalog.context(line, output, first);
+        CommandContext later = catalog.context(line, output, second);
+
+        later.commandRegistry().getCommandByName("member add").execute(later);
+        catalog.execute(earlier);
+
+        assertThat(received).containsExactly(second, first);
     }
 
     @Test
@@ -103,8 +116,12 @@ class CommandCatalogTest {
         return new Binder(catalog).bind(SourceText.ofArguments(List.of(text.split(" "))));
     }
 
-    private void run(String text) throws Exception {
+    private CommandContext context(String text) throws BindException {
         ParsedLine line = bind(text);
-        catalog.execute(catalog.context(line, output, NO_INPUT), new FakeInvocation(line, OutputFormat.SIMPLE));
+        return catalog.context(line, output, new FakeInvocation(line, OutputFormat.SIMPLE));
+    }
+
+    private void run(String text) throws Exception {
+        catalog.execute(context(text));
     }
 }
