@@ -11,6 +11,7 @@ import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.SettingName;
+import dev.quorate.session.health.V2Keys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +41,10 @@ public final class SnapshotSaver {
      * @param note receives messages about the member that is used and those that are skipped
      */
     Saved save(Path file, Consumer<String> note) throws InterruptedException {
-        return save(connections.client(), file, note);
+        EtcdClient client = connections.client();
+        Saved saved = save(client, file, note);
+        V2Keys.warning(client, saved.endpoint()).ifPresent(warning -> note.accept("warning: " + warning));
+        return saved;
     }
 
     /** Like {@link #save(Path, Consumer)}, for the cluster that {@code client} is connected to. */
