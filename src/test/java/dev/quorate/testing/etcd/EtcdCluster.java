@@ -147,6 +147,12 @@ public final class EtcdCluster implements AutoCloseable {
         return status.leader() == status.header().memberId();
     }
 
+    /** Starts the members that a test has killed, so that the next test can use the cluster. */
+    public void revive() {
+        servers.stream().filter(server -> !server.isRunning()).forEach(EtcdServer::start);
+        awaitHealthy();
+    }
+
     public void awaitHealthy() {
         servers.forEach(EtcdServer::awaitHealthy);
     }

@@ -79,6 +79,10 @@ public final class EtcdServer {
         return directory.resolve(name + ".log");
     }
 
+    boolean isRunning() {
+        return running().isAlive();
+    }
+
     public long pid() {
         return running().pid();
     }
@@ -145,7 +149,7 @@ public final class EtcdServer {
 
     private void await(String what, BooleanSupplier condition) {
         try {
-            Waits.await(what).failFast(() -> !running().isAlive()).until(condition::getAsBoolean);
+            Waits.await(what).failFast(() -> !isRunning()).until(condition::getAsBoolean);
         } catch (ConditionTimeoutException | TerminalFailureException e) {
             throw new IllegalStateException("etcd " + name + " did not " + what + ": " + lastWords(), e);
         }

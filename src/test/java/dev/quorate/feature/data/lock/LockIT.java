@@ -11,7 +11,9 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.testing.LoggedProcess;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -24,6 +26,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,21 +38,37 @@ class LockIT {
     @TempDir
     private Path home;
 
-    private EtcdCluster etcd;
+    @AutoClose
+    private static EtcdCluster etcd;
+
     private EtcdClient client;
     private final List<Process> started = new ArrayList<>();
 
-    @BeforeEach
-    void start() {
+    @BeforeAll
+    static void start() {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
+    }
+
+    @BeforeEach
+    void connect() {
         client = new GrpcClients().connect(etcd.settings());
     }
 
+    /** The keys of locks and elections go with their leases. */
     @AfterEach
-    void stop() {
-        started.forEach(Process::destroyForcibly);
+    void releaseAll() {
+        started.forEach(process -> process.destroyForcibly().onExit().join());
         client.close();
-        etcd.close();
+        etcd.revive();
+        try (EtcdClient patient = new GrpcClients().connect(etcd.patientSettings())) {
+            Waits.await("no lease is left")
+                    .ignoreException(OperatorException.class)
+                    .until(() -> {
+                        List<Long> leases = patient.leases().list().ids();
+                        leases.forEach(patient.leases()::revoke);
+                        return leases.isEmpty();
+                    });
+        }
     }
 
     @Test

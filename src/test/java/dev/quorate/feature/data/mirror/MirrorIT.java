@@ -15,8 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,23 +27,22 @@ class MirrorIT {
     @TempDir
     Path home;
 
+    @AutoClose
     private EtcdCluster source;
+
+    @AutoClose
     private EtcdCluster destination;
 
-    @BeforeEach
-    void start() {
-        source = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
-        destination = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
-    }
-
-    @AfterEach
-    void stop() {
-        source.close();
-        destination.close();
+    /** The tests count revisions, so each has new clusters. */
+    private void start(int sourceMembers, int destinationMembers) {
+        source = EtcdCluster.of(EtcdBinaries.V3_5).members(sourceMembers).start();
+        destination =
+                EtcdCluster.of(EtcdBinaries.V3_5).members(destinationMembers).start();
     }
 
     @Test
     void copiesFollowsAndSaysWhereToGoOn() throws Exception {
+        start(1, 1);
         put("app/one", "1");
         put("app/two", "2");
         put("else", "3");
@@ -73,6 +71,7 @@ class MirrorIT {
 
     @Test
     void appliesTheChangesOfARevisionTogether() throws Exception {
+        start(1, 1);
         try (Running mirror = new Running()) {
             mirror.awaitCopy();
             Result transaction = txn("put a 1\nput b 2\ndel c\n");
@@ -89,6 +88,7 @@ class MirrorIT {
 
     @Test
     void outlivesMembersOfBothClusters() throws Exception {
+        start(3, 3);
         put("k0", "v");
         try (Running mirror = new Running()) {
             mirror.await("", "k0\nv\n");
@@ -113,6 +113,7 @@ class MirrorIT {
 
     @Test
     void copiesManyKeysInManyTransactions() throws Exception {
+        start(1, 1);
         for (int i = 0; i < 20; i++) {
             StringBuilder puts = new StringBuilder();
             for (int j = 0; j < 100; j++) {
@@ -132,6 +133,7 @@ class MirrorIT {
 
     @Test
     void refusesWhatCannotWork() throws Exception {
+        start(3, 1);
         String self = source.server(1).authority();
 
         put("a", "1");
