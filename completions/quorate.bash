@@ -355,8 +355,8 @@ _quorate_at() { # what may stand at a place among the command words
         flags=(--live)
         ;;
     doctor)
-        flags=(--period --no-hosts --sudo-password-file --sudo-password-env)
-        kinds=('--period=' '--sudo-password-file=file' '--sudo-password-env=')
+        flags=(--period --no-hosts --mute --sudo-password-file --sudo-password-env)
+        kinds=('--period=' '--mute=:degraded damaged-member partly-hidden serves-on-full-disk writes-hang no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk misconfigured moved leaderless stopped rolled-back no-quorum quorum-lost all-damaged data-lost older-data split recovering not-created not-adopted unreadable unanswered unknown interrupted-recovery quorum-margin member-down no-leader cluster-id member-list unstarted-member learner even-voters not-ready raft-lag data-hash alarm quota database-growth fragmentation no-backup backup-age continuous-backup snapshot-schedule unused-leases certificate-expiry client-no-tls peer-no-tls version-skew known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes open-files host-unreachable disk-space host-clock peer-port force-new-cluster-flag empty-start drift' '--sudo-password-file=file' '--sudo-password-env=')
         ;;
     top)
         flags=(--batch --count --interval)
@@ -760,7 +760,7 @@ _quorate_at() { # what may stand at a place among the command words
 
 _quorate_options() { # what may stand in every line
     flags+=(--endpoints --cacert --cert --key --discovery-srv --discovery-srv-name --insecure-discovery --insecure-transport --insecure-skip-tls-verify --user --password --password-file --auth-jwt-token --dial-timeout --command-timeout --keepalive-time --keepalive-timeout --max-request-bytes --max-recv-bytes --write-out --compat --hex --expand --debug --yes --dry-run --context --cluster --at --help)
-    kinds+=('--endpoints=live' '--cacert=file' '--cert=file' '--key=file' '--discovery-srv=' '-d=' '--discovery-srv-name=' '--user=' '--password=' '--password-file=file' '--auth-jwt-token=' '--dial-timeout=' '--command-timeout=' '--keepalive-time=' '--keepalive-timeout=' '--max-request-bytes=' '--max-recv-bytes=' '--write-out=:auto table simple json yaml fields protobuf csv md jsonl' '-w=:auto table simple json yaml fields protobuf csv md jsonl' '--compat=:auto 3.5 3.6 3.7' '--context=live' '--cluster=live' '--at=live')
+    kinds+=('--endpoints=live' '--cacert=file' '--cert=file' '--key=file' '--discovery-srv=' '-d=' '--discovery-srv-name=' '--user=' '--password=' '--password-file=file' '--auth-jwt-token=' '--dial-timeout=' '--command-timeout=' '--keepalive-time=' '--keepalive-timeout=' '--max-request-bytes=' '--max-recv-bytes=' '--write-out=:auto table simple json yaml fields protobuf csv md jsonl prometheus' '-w=:auto table simple json yaml fields protobuf csv md jsonl prometheus' '--compat=:auto 3.5 3.6 3.7' '--context=live' '--cluster=live' '--at=live')
 }
 
 _quorate_kind() { # what the value of a flag, or the argument at a position, is

@@ -56,7 +56,7 @@ record EtcdctlCommand(String program, String words, List<String> flags) {
             case AUTO, SIMPLE, JSON, FIELDS, PROTOBUF -> true;
             case TABLE ->
                 words.startsWith("endpoint ") || words.equals("member list") || words.equals("snapshot status");
-            case YAML, CSV, MD, JSONL -> false;
+            case YAML, CSV, MD, JSONL, PROMETHEUS -> false;
         };
     }
 }

@@ -149,6 +149,7 @@ public final class LineExecutor {
 
     private void run(ParsedLine line, ProtectionGuard guard, Streams streams) throws Exception {
         Session session = guard.session();
+        line.command().requireSupported(session.options().format());
         line.remark().ifPresent(streams.error()::line);
         boolean paged = session.options().pager() && !guard.script();
         Streams shown = paged ? streams : streams.withoutPager();

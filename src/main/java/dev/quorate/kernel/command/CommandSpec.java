@@ -1,6 +1,7 @@
 package dev.quorate.kernel.command;
 
 import dev.quorate.base.trace.LineTrace;
+import dev.quorate.kernel.output.OutputFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public record CommandSpec(
         Function<Values, OnProtected> onProtected,
         Function<Values, ChangeTarget> changes,
         boolean answeredByMembers,
+        boolean writesMetrics,
         boolean longRunning,
         boolean changesSession,
         boolean readsInput,
@@ -59,6 +61,8 @@ public record CommandSpec(
         List<String> requests,
         boolean hidden,
         Handler handler) {
+
+    private static final String CONSOLE = "Console";
 
     /** Runs a bound line. */
     @FunctionalInterface
@@ -90,6 +94,7 @@ public record CommandSpec(
                 onProtected,
                 changes,
                 answeredByMembers,
+                writesMetrics,
                 longRunning,
                 changesSession,
                 readsInput,
@@ -105,6 +110,16 @@ public record CommandSpec(
                 other);
     }
 
+    /**
+     * Refuses a format before the command has done anything. The commands of the console itself are exempt: they run other
+     * commands, or change the format.
+     */
+    public void requireSupported(OutputFormat format) {
+        if (format == OutputFormat.PROMETHEUS && !writesMetrics && !changesSession && !group.equals(CONSOLE)) {
+            throw OutputFormat.noMetrics();
+        }
+    }
+
     public static Builder named(String words, String summary) {
         return new Builder(words, summary);
     }
@@ -118,13 +133,14 @@ public record CommandSpec(
         private final List<Argument<?>> arguments = new ArrayList<>();
         private final List<Flag<?>> flags = new ArrayList<>();
         private List<String> requests = List.of();
-        private String group = "Console";
+        private String group = CONSOLE;
         private String details = "";
         private Effect effect = Effect.READS;
         private Function<Values, Effect> effectOf = line -> effect;
         private Function<Values, OnProtected> onProtected = line -> OnProtected.ASKS;
         private Function<Values, ChangeTarget> changes = line -> new ChangeTarget.InUse();
         private boolean answeredByMembers;
+        private boolean writesMetrics;
         private boolean longRunning;
         private boolean changesSession;
         private boolean readsInput;
@@ -193,6 +209,12 @@ public record CommandSpec(
         /** Cluster members answer the command, so that {@code @etcd1 get k} is possible. */
         public Builder answeredByMembers() {
             answeredByMembers = true;
+            return this;
+        }
+
+        /** The command supports {@code -w prometheus}. */
+        public Builder writesMetrics() {
+            writesMetrics = true;
             return this;
         }
 
@@ -292,6 +314,7 @@ public record CommandSpec(
                     onProtected,
                     changes,
                     answeredByMembers,
+                    writesMetrics,
                     longRunning,
                     changesSession,
                     readsInput,

@@ -8,6 +8,10 @@ import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Prints the findings of checks.
@@ -16,15 +20,35 @@ import java.util.List;
  *     compiler messages do, so that editors can jump there
  * @param findings in the order they are shown
  * @param allWell message if there are no findings
+ * @param ids the ID of each finding, in the same order; empty if the findings have no IDs
  */
-public record FindingsView(String file, List<Finding> findings, String allWell) implements View {
+public record FindingsView(String file, List<Finding> findings, String allWell, List<String> ids) implements View {
 
     public FindingsView {
         findings = List.copyOf(findings);
+        ids = List.copyOf(ids);
+    }
+
+    public FindingsView(String file, List<Finding> findings, String allWell) {
+        this(file, findings, allWell, List.of());
     }
 
     public FindingsView(List<Finding> findings, String allWell) {
         this("", findings, allWell);
+    }
+
+    public FindingsView withIds(List<String> inOrder) {
+        return new FindingsView(file, findings, allWell, inOrder);
+    }
+
+    private Optional<String> id(int index) {
+        return ids.isEmpty() ? Optional.empty() : Optional.of(ids.get(index));
+    }
+
+    private <T> List<T> each(BiFunction<Finding, Optional<String>, T> form) {
+        return IntStream.range(0, findings.size())
+                .mapToObj(index -> form.apply(findings.get(index), id(index)))
+                .toList();
     }
 
     /** @throws OperatorException if something must be fixed, so that scripts stop */
@@ -68,10 +92,10 @@ public record FindingsView(String file, List<Finding> findings, String allWell) 
 
     /** Only the findings, for a view that shows more than these. */
     public Tree findingsTree() {
-        return Tree.array(findings.stream().map(FindingsView::tree).toList());
+        return Tree.array(each(FindingsView::tree));
     }
 
-    private static Tree tree(Finding finding) {
+    private static Tree tree(Finding finding, Optional<String> id) {
         Tree.Builder fields = Tree.fields().put("severity", finding.severity().word());
         switch (finding.location()) {
             case Position position -> fields.put("line", position.line()).put("column", position.column());
@@ -81,9 +105,9 @@ public record FindingsView(String file, List<Finding> findings, String allWell) 
                 }
             }
         }
-        return fields.put("finding", finding.message())
-                .put("remedy", finding.remedy())
-                .build();
+        fields.put("finding", finding.message()).put("remedy", finding.remedy());
+        id.ifPresent(word -> fields.put("id", word));
+        return fields.build();
     }
 
     @Override
@@ -93,9 +117,12 @@ public record FindingsView(String file, List<Finding> findings, String allWell) 
         List<String> columns =
                 located ? List.of("severity", "where", "finding", "remedy") : List.of("severity", "finding", "remedy");
         Table table = Table.leftAligned(
-                columns,
-                findings.stream().map(finding -> cells(finding, located)).toList());
+                withId(columns, id(0).map(_ -> "id")), each((finding, id) -> withId(cells(finding, located), id)));
         return file.isEmpty() && !findings.isEmpty() ? table : table.withCaption(summary());
+    }
+
+    private static List<String> withId(List<String> cells, Optional<String> id) {
+        return Stream.concat(cells.stream(), id.stream()).toList();
     }
 
     private static List<String> cells(Finding finding, boolean located) {
@@ -115,9 +142,14 @@ public record FindingsView(String file, List<Finding> findings, String allWell) 
         if (findings.isEmpty()) {
             out.words(allWell);
         }
-        for (Finding finding : findings) {
-            out.words(line(finding));
-        }
+        each((finding, id) -> line(id.map(word -> labelled(finding, word)).orElse(finding)))
+                .forEach(out::words);
+    }
+
+    /** The ID follows the message, because after the remedy it would look like an argument of a command. */
+    private static Finding labelled(Finding finding, String id) {
+        return new Finding(
+                finding.severity(), finding.location(), finding.message() + " [" + id + "]", finding.remedy());
     }
 
     private String line(Finding finding) {

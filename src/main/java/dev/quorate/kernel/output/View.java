@@ -55,6 +55,11 @@ public interface View {
         return false;
     }
 
+    /** Writes the result as metrics in Prometheus's text format, if it has any. */
+    default void prometheus(LineSink out) {
+        throw OutputFormat.noMetrics();
+    }
+
     /** Writes the response as the bytes of its protobuf message, if etcdctl supports that. */
     default void protobuf(LineSink out) {
         if (sameInEveryFormat()) {

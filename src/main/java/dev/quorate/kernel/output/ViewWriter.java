@@ -67,6 +67,7 @@ public final class ViewWriter {
             case CSV -> rows(view, sink).csv();
             case MD -> rows(view, sink).markdown();
             case JSONL -> rows(view, sink).jsonLines(new JsonRenderer(sink, surface.terminal()));
+            case PROMETHEUS -> view.prometheus(textual(sink));
             case PROTOBUF -> view.protobuf(new CompatSink(sink, compat, hexIds, false));
         }
     }

@@ -32,7 +32,7 @@ final class UserDetail {
     private static boolean together(OutputFormat format) {
         return switch (format) {
             case TABLE, YAML, AUTO, CSV, MD, JSONL -> true;
-            case SIMPLE, JSON, FIELDS, PROTOBUF -> false;
+            case SIMPLE, JSON, FIELDS, PROTOBUF, PROMETHEUS -> false;
         };
     }
 }

@@ -7,10 +7,12 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.health.DiagnosedCluster;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** The command {@code doctor}. */
 public final class DoctorCommands implements CommandGroup {
@@ -19,6 +21,9 @@ public final class DoctorCommands implements CommandGroup {
 
     private static final Flag<Duration> PERIOD =
             Flag.value("period", ValueTypes.DURATION, Duration.ofSeconds(3), "how long to watch the members' metrics");
+
+    private static final Flag<List<String>> MUTE =
+            Flag.list("mute", FindingIds.TYPE, "hides the findings with these IDs; they do not affect the exit status");
 
     private final FirstDiagnosis diagnosis;
     private final Examination examination;
@@ -33,6 +38,7 @@ public final class DoctorCommands implements CommandGroup {
         return List.of(CommandSpec.named("doctor", "Finds what is wrong with the cluster, and says what to do about it")
                 .group("Health")
                 .answeredByMembers()
+                .writesMetrics()
                 .details("""
                     Begins with the diagnosis of recover.
                     Checks votes, member lists, data hashes, alarms, space, leases, certificates and known bugs of the \
@@ -43,20 +49,35 @@ public final class DoctorCommands implements CommandGroup {
                     Members measure their network only every 30 s: to see a recent slowdown, use a longer period.
 
                     The worst comes first. The exit status is 1 if something must be fixed.
+                    Each finding has an ID, which --mute accepts. With -w prometheus, doctor writes metrics for the \
+                    textfile collector of node_exporter, and exits with 0 whatever it finds.
 
                       doctor
-                      doctor --period 30s\
+                      doctor --period 30s
+                      doctor --mute no-backup,known-bug
+                      doctor -w prometheus\
                     """)
-                .flags(PERIOD, NO_HOSTS, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                .flags(PERIOD, NO_HOSTS, MUTE, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
                 .runs(this::examine));
     }
 
     private void examine(Invocation line) throws InterruptedException {
         DiagnosedCluster diagnosed = diagnosis.of(!line.get(NO_HOSTS));
-        ExaminedCluster cluster = examination.of(diagnosed, line.get(PERIOD), !line.get(NO_HOSTS));
-        DoctorView view =
-                DoctorView.of(diagnosed.diagnosis(), DoctorChecks.all().findings(cluster));
+        if (line.format() == OutputFormat.PROMETHEUS) {
+            line.print(view(line, diagnosed));
+            return;
+        }
+        diagnosis.requireAnswer(diagnosed);
+        DoctorView view = view(line, diagnosed);
         line.print(view);
+        CheckSummary.of(view.report()).forEach(line::note);
         view.findings().requireNoBlocker();
+    }
+
+    private DoctorView view(Invocation line, DiagnosedCluster diagnosed) throws InterruptedException {
+        ExaminedCluster cluster = examination.of(diagnosed, line.get(PERIOD), !line.get(NO_HOSTS));
+        DoctorReport report =
+                DoctorReport.of(diagnosed.diagnosis(), DoctorChecks.run(cluster), Set.copyOf(line.get(MUTE)));
+        return new DoctorView(report, new DoctorMetrics(examination.clusterName(), cluster, report));
     }
 }

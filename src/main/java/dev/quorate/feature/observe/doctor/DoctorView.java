@@ -1,62 +1,81 @@
 package dev.quorate.feature.observe.doctor;
 
+import dev.quorate.feature.observe.doctor.check.CheckGap;
+import dev.quorate.feature.observe.doctor.check.CheckOutcome;
 import dev.quorate.kernel.finding.Finding;
-import dev.quorate.kernel.finding.Findings;
 import dev.quorate.kernel.finding.FindingsView;
-import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
-import dev.quorate.session.health.Advice;
-import dev.quorate.session.health.Diagnosis;
 import java.util.List;
-import java.util.stream.Collectors;
 
-/** The findings of {@code doctor}. Among those of its severity, the diagnosis of the cluster is the first. */
-record DoctorView(Diagnosis diagnosis, FindingsView findings) implements View {
+/** The findings of {@code doctor}, each with its ID. */
+record DoctorView(DoctorReport report, DoctorMetrics metrics) implements View {
 
-    static DoctorView of(Diagnosis diagnosis, List<Finding> checked) {
-        Findings all = new Findings();
-        if (!diagnosis.healthy()) {
-
-            all.add(new Finding(
-                    diagnosis.severity(), Location.NONE, diagnosis.condition().text(), steps(diagnosis)));
-        }
-        all.addAll(checked);
-        return new DoctorView(diagnosis, new FindingsView(all.worstFirst(), "nothing wrong was found"));
+    FindingsView findings() {
+        return view(report.shown());
     }
 
-    /** With their effects, because a step may cost data. */
-    static String steps(Diagnosis diagnosis) {
-        return diagnosis.steps().stream().map(Advice::text).collect(Collectors.joining(", then "));
+    private static FindingsView view(List<DoctorReport.Entry> entries) {
+        List<Finding> findings =
+                entries.stream().map(DoctorReport.Entry::finding).toList();
+        return new FindingsView(findings, "nothing wrong was found")
+                .withIds(entries.stream().map(DoctorReport.Entry::id).toList());
     }
 
     @Override
     public Tree tree() {
         return Tree.fields()
-                .put("findings", findings.findingsTree())
-                .put("diagnosis", diagnosis.tree())
+                .put("findings", findings().findingsTree())
+                .put("diagnosis", report.diagnosis().tree())
+                .put("muted", view(report.hidden()).findingsTree())
+                .put(
+                        "checks",
+                        Tree.array(report.outcomes().stream().map(this::tree).toList()))
                 .build();
+    }
+
+    private Tree tree(CheckOutcome outcome) {
+        return Tree.fields()
+                .put("id", outcome.id())
+                .put("result", report.result(outcome))
+                .putUnlessEmpty(
+                        "not_checked",
+                        outcome.gaps().stream().map(DoctorView::tree).toList())
+                .build();
+    }
+
+    private static Tree tree(CheckGap gap) {
+        Tree.Builder fields = Tree.fields();
+        if (!gap.member().isEmpty()) {
+            fields.put("member", gap.member());
+        }
+        return fields.put("reason", gap.reason()).build();
     }
 
     @Override
     public Table table() {
-        return findings.table();
+        return findings().table();
     }
 
     @Override
     public boolean tabular() {
-        return findings.tabular();
+        return findings().tabular();
     }
 
     @Override
     public void lines(LineSink out) {
-        findings.lines(out);
+        findings().lines(out);
     }
 
     @Override
     public void fields(LineSink out) {
-        findings.fields(out);
+        findings().fields(out);
+    }
+
+    @Override
+    public void prometheus(LineSink out) {
+        metrics.write(out);
     }
 }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects everything that the checks need from the members of the session's cluster. Changes nothing. */
@@ -45,7 +46,8 @@ record Examination(
     ExaminedCluster of(DiagnosedCluster diagnosed, Duration period, boolean withHosts) throws InterruptedException {
         Timeouts timeouts = sessions.current().etcd().timeouts();
         EtcdClient client = connections.client();
-        ClusterState state = diagnosed.state().orElseThrow();
+        ClusterState state =
+                FirstDiagnosis.answered(diagnosed).orElseGet(() -> new ClusterState(0, List.of(), Optional.empty()));
         List<Endpoint> answering = state.members().stream()
                 .filter(member -> member.status().isPresent())
                 .flatMap(member -> member.endpoint().stream())
@@ -79,6 +81,16 @@ record Examination(
                 ofData,
                 ofHosts,
                 interruptedRecovery());
+    }
+
+    /** The name of the cluster in use or, if it has none, its endpoints. */
+    String clusterName() {
+        return sessions.current()
+                .cluster()
+                .orElseGet(() -> sessions.current().etcd().endpoints().stream()
+                        .map(Endpoint::authority)
+                        .sorted()
+                        .collect(Collectors.joining(",")));
     }
 
     private boolean interruptedRecovery() {

@@ -12,6 +12,7 @@ import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.DiagnosedCluster;
 import dev.quorate.session.health.Diagnosis;
+import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberQuotas;
 import dev.quorate.session.health.ProbeResult;
@@ -24,21 +25,29 @@ import java.util.Optional;
  */
 record FirstDiagnosis(SharedServices shared, DiagnosedCluster.Source recover) {
 
-    /** @throws OperatorException if no member reports the state of the cluster */
     DiagnosedCluster of(boolean withHosts) throws InterruptedException {
         EtcdClient client = shared.connections().client();
-        DiagnosedCluster found = withHosts ? recover.diagnose() : withoutHosts(client);
-        Diagnosis diagnosis = found.diagnosis();
-        if (found.state().filter(state -> state.refusal().isEmpty()).isPresent()) {
-            return found;
+        return withHosts ? recover.diagnose() : withoutHosts(client);
+    }
+
+    /** The state of the cluster; empty if no member has reported it. */
+    static Optional<ClusterState> answered(DiagnosedCluster found) {
+        return found.state().filter(state -> state.refusal().isEmpty());
+    }
+
+    /** @throws OperatorException if no member has reported the state of the cluster */
+    void requireAnswer(DiagnosedCluster found) throws InterruptedException {
+        if (answered(found).isPresent()) {
+            return;
         }
+        Diagnosis diagnosis = found.diagnosis();
         if (diagnosis.condition() == ClusterCondition.LOCKED_OUT) {
-            ClusterProbe.require(client, timeouts()); // fails with etcd's own words
+            ClusterProbe.require(shared.connections().client(), timeouts()); // fails with etcd's own words
         }
         throw OperatorException.of(
                 ExitCode.BAD_CONNECTION,
                 "no endpoint answers; " + diagnosis.condition().text(),
-                DoctorView.steps(diagnosis));
+                DoctorReport.steps(diagnosis));
     }
 
     private DiagnosedCluster withoutHosts(EtcdClient client) throws InterruptedException {
@@ -50,7 +59,7 @@ record FirstDiagnosis(SharedServices shared, DiagnosedCluster.Source recover) {
                 MemberHashes.of(client, state.members(), timeouts().command());
         Diagnosis found = shared.diagnosis()
                 .of(state, MemberQuotas.of(client, state, timeouts().command()));
-        if (hashes.differ() && found.severity() != Severity.BLOCKER) {
+        if (hashes.verdict() instanceof HashVerdict.Different && found.severity() != Severity.BLOCKER) {
             found = Diagnosis.of(ClusterCondition.CORRUPT, ConnectionFlags.of(shared.sessions()));
         }
         return new DiagnosedCluster(found, Optional.of(state), hashes);

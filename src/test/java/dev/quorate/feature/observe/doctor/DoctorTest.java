@@ -1,16 +1,20 @@
 package dev.quorate.feature.observe.doctor;
 
+import static dev.quorate.feature.observe.doctor.SampleReadings.header;
+import static dev.quorate.feature.observe.doctor.SampleReadings.member;
+import static dev.quorate.feature.observe.doctor.SampleReadings.readings;
+import static dev.quorate.feature.observe.doctor.SampleReadings.silent;
+import static dev.quorate.feature.observe.doctor.SampleReadings.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.MemberList;
-import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.change.hosts.HostReply;
 import dev.quorate.change.schedule.ScheduleStatus;
+import dev.quorate.feature.observe.doctor.check.CheckOutcome;
 import dev.quorate.feature.observe.doctor.check.DoctorChecks;
 import dev.quorate.feature.observe.doctor.reading.DataReadings;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
@@ -19,7 +23,9 @@ import dev.quorate.feature.observe.doctor.reading.HostReadings;
 import dev.quorate.feature.observe.doctor.reading.MemberReadings;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.LeaseCount;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberState;
@@ -27,6 +33,7 @@ import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
 import dev.quorate.session.health.RevisionGap;
 import dev.quorate.session.health.SizeLog;
+import dev.quorate.session.health.UncomparedMember;
 import dev.quorate.testing.etcd.MadeCertificate;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -35,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -53,7 +61,7 @@ class DoctorTest {
             .map(number -> readings(number, status(CLUSTER, 1000)))
             .toList());
 
-    private DataReadings data = new DataReadings(MemberHashes.NONE, Optional.empty(), List.of(), Optional.empty());
+    private DataReadings data = withHashes(new MemberHashes(100, Map.of(), RevisionGap.NONE));
     private HostReadings hosts = HostReadings.NONE;
 
     @Test
@@ -307,12 +315,61 @@ class DoctorTest {
                 .allMatch(finding -> finding.message().startsWith("it may serve"));
     }
 
-    private List<Finding> examined(Optional<Boolean> decides) {
+    @Test
+    void warnsIfNoBackupIsKnown() {
+        data = new DataReadings(data.hashes(), data.leases(), List.of(), Optional.empty());
+
+        assertThat(findings())
+                .containsExactly("warning no snapshot of this cluster was found, and no continuous backup");
+    }
+
+    @Test
+    void warnsOfAMemberWhoseHashTimedOut() {
+        var late = new UncomparedMember("etcd3", UncomparedMember.Reason.TIMED_OUT, "no hash within 10s");
+        data = withHashes(new MemberHashes(100, Map.of(), RevisionGap.NONE, List.of(late)));
+
+        assertThat(findings())
+                .containsExactly(
+                        "warning etcd3: its data was not compared with that of the other members: no hash within 10s");
+        assertThat(unknown()).contains("data-hash");
+    }
+
+    @Test
+    void aCheckWithoutItsReadingIsUnknown() {
+        assertThat(unknown()).doesNotContain("slow-fsync", "raft-lag", "disk-space");
+
+        members.set(0, MemberReadings.of(members.getFirst().state()));
+        assertThat(unknown()).contains("slow-fsync", "open-files").doesNotContain("raft-lag");
+
+        members.set(1, silent(2));
+        assertThat(unknown()).contains("raft-lag");
+
+        var failure = Failure.of(ExitCode.BAD_CONNECTION, "no route to host");
+        hosts = new HostReadings(
+                true, List.of(new HostReply<>("etcd1", Optional.empty(), Optional.of(failure))), List.of());
+        assertThat(unknown()).contains("host-clock", "drift", "force-new-cluster-flag");
+    }
+
+    private static DataReadings withHashes(MemberHashes hashes) {
+        return new DataReadings(hashes, Optional.empty(), List.of(), Optional.of(NOW.minusSeconds(60)));
+    }
+
+    private List<String> unknown() {
+        return outcomes(Optional.empty()).stream()
+                .filter(CheckOutcome::unknown)
+                .map(CheckOutcome::id)
+                .toList();
+    }
+
+    private List<CheckOutcome> outcomes(Optional<Boolean> decides) {
         ClusterState state = new ClusterState(
                 CLUSTER, members.stream().map(MemberReadings::state).toList(), decides);
-        return DoctorChecks.all()
-                .findings(new ExaminedCluster(state, members, Optional.of(true), NOW, data, hosts, false))
-                .stream()
+        return DoctorChecks.run(new ExaminedCluster(state, members, Optional.of(true), NOW, data, hosts, false));
+    }
+
+    private List<Finding> examined(Optional<Boolean> decides) {
+        return DoctorReport.of(Diagnosis.of(ClusterCondition.HEALTHY, ""), outcomes(decides), Set.of()).shown().stream()
+                .map(DoctorReport.Entry::finding)
                 .toList();
     }
 
@@ -324,50 +381,5 @@ class DoctorTest {
                         + (finding.location().toString().isEmpty() ? "" : finding.location() + ": ")
                         + finding.message())
                 .toList();
-    }
-
-    private static Member member(long number) {
-        return new Member(
-                number,
-                "etcd" + number,
-                List.of("https://10.0.0." + number + ":2380"),
-                List.of("https://10.0.0." + number + ":2379"),
-                false);
-    }
-
-    private static MemberReadings readings(long number, EndpointStatus status) {
-        return readings(number, status, "");
-    }
-
-    private static MemberReadings readings(long number, EndpointStatus status, String metrics) {
-        MemberState state = new MemberState(
-                member(number),
-                Optional.of(new Endpoint("https://10.0.0." + number + ":2379")),
-                Optional.of(status),
-                Optional.empty(),
-                Duration.ofMillis(2));
-        MetricsPeriod period = new MetricsPeriod(Metrics.NONE, Metrics.parse(metrics), Duration.ofSeconds(10));
-        return new MemberReadings(state, Optional.of(period), Optional.empty(), Optional.empty(), Optional.empty());
-    }
-
-    private static MemberReadings silent(long number) {
-        return MemberReadings.of(new MemberState(
-                member(number),
-                Optional.of(new Endpoint("https://10.0.0." + number + ":2379")),
-                Optional.empty(),
-                Optional.of(Failure.of(ExitCode.BAD_CONNECTION, "connection refused")),
-                Duration.ZERO));
-    }
-
-    private static ResponseHeader header(long cluster) {
-        return new ResponseHeader(cluster, 1, 100, 2);
-    }
-
-    private static EndpointStatus status(long cluster, long index) {
-        return status(cluster, index, index, 20_000, 16_000);
-    }
-
-    private static EndpointStatus status(long cluster, long index, long applied, long size, long inUse) {
-        return new EndpointStatus(header(cluster), "99.0.0", size, inUse, 1, index, 2, applied, false, List.of());
     }
 }

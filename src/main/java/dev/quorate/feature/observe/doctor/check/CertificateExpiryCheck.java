@@ -1,13 +1,10 @@
 package dev.quorate.feature.observe.doctor.check;
 
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
-import dev.quorate.feature.observe.doctor.reading.HostReading;
-import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.feature.observe.doctor.reading.KnownCertificate;
 import dev.quorate.kernel.finding.Findings;
-import java.security.cert.X509Certificate;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
 
 /** Finds certificates that expire soon: those that members serve, and the others on their hosts. */
 final class CertificateExpiryCheck implements DoctorCheck {
@@ -17,23 +14,13 @@ final class CertificateExpiryCheck implements DoctorCheck {
 
     @Override
     public void check(ExaminedCluster cluster, Findings findings) {
-        for (MemberReadings member : cluster.members()) {
-            member.certificate()
-                    .ifPresent(served -> report(member.name(), "its certificate", left(served, cluster), findings));
-            cluster.hosts()
-                    .of(member.name())
-                    .map(HostReading::certificates)
-                    .orElse(Map.of())
-                    .forEach((file, certificate) -> {
-                        if (!member.certificate().equals(Optional.of(certificate))) {
-                            report(member.name(), file.toString(), left(certificate, cluster), findings);
-                        }
-                    });
+        for (KnownCertificate certificate : cluster.certificates()) {
+            report(
+                    certificate.member(),
+                    certificate.file().map(Path::toString).orElse("its certificate"),
+                    Duration.between(cluster.time(), certificate.expires()),
+                    findings);
         }
-    }
-
-    private static Duration left(X509Certificate certificate, ExaminedCluster cluster) {
-        return Duration.between(cluster.time(), certificate.getNotAfter().toInstant());
     }
 
     private static void report(String member, String certificate, Duration left, Findings findings) {

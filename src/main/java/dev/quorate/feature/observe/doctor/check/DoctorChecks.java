@@ -1,59 +1,98 @@
 package dev.quorate.feature.observe.doctor.check;
 
+import static dev.quorate.feature.observe.doctor.check.CheckInput.FREE_SPACE;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.HASHES;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.HOST;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.HOST_FILES;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.LEASES;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.MEMBERS;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.METRICS;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.OWN_MEMBER_LIST;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.QUOTA;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.REQUEST_METRICS;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.SCHEDULES;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.SERVED_CERTIFICATE;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.STATUS;
+
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
-import dev.quorate.kernel.finding.Checks;
+import dev.quorate.kernel.finding.Findings;
 import java.util.List;
 
-/** The checks that {@code doctor} runs. */
+/** The checks that {@code doctor} runs, each with its ID. Users keep IDs in alert rules and scripts, so an ID never changes. */
 public final class DoctorChecks {
 
-    /** Findings of one severity are shown in this order: first those that cause others, then by name. */
-    static final List<DoctorCheck> LISTED = List.of(
-            new InterruptedRecoveryCheck(),
-            new QuorumMarginCheck(),
-            new AdvisoryCheck(),
-            new AlarmCheck(),
-            new BackupAgeCheck(),
-            new CertificateExpiryCheck(),
-            new ClusterIdCheck(),
-            new CommitCheck(),
-            new ContinuousBackupCheck(),
-            new DataHashCheck(),
-            new DatabaseGrowthCheck(),
-            new DiskSpaceCheck(),
-            new DowngradeCheck(),
-            new DriftCheck(),
-            new EvenVotersCheck(),
-            new FailedProposalsCheck(),
-            new FailedRequestsCheck(),
-            new ForceFlagCheck(),
-            new FragmentationCheck(),
-            new FsyncCheck(),
-            new HostClockCheck(),
-            new LeaderChangesCheck(),
-            new LearnerCheck(),
-            new MemberDownCheck(),
-            new MemberListCheck(),
-            new MissingMetricsCheck(),
-            new NoLeaderCheck(),
-            new OpenAccessCheck(),
-            new OpenFilesCheck(),
-            new PeerLatencyCheck(),
-            new PeerPortCheck(),
-            new PeerSendCheck(),
-            new QuotaCheck(),
-            new RaftLagCheck(),
-            new ReadinessCheck(),
-            new SlowRequestsCheck(),
-            new SnapshotScheduleCheck(),
-            new UncheckedHostCheck(),
-            new UnstartedMemberCheck(),
-            new UnusedLeasesCheck(),
-            new VersionSkewCheck());
+    /** @param inputs the readings without which the check cannot tell that all is well */
+    record Row(String id, String topic, DoctorCheck check, List<CheckInput> inputs) {
+
+        CheckOutcome run(ExaminedCluster cluster) {
+            Findings findings = new Findings();
+            check.check(cluster, findings);
+            List<CheckGap> gaps = inputs.stream()
+                    .flatMap(input -> input.gaps(cluster).stream())
+                    .distinct()
+                    .toList();
+            return new CheckOutcome(id, topic, findings.worstFirst(), gaps);
+        }
+    }
+
+    /** Findings of one severity are shown in this order: first those that cause others. */
+    static final List<Row> LISTED = List.of(
+            row("interrupted-recovery", "members", new InterruptedRecoveryCheck()),
+            row("quorum-margin", "members", new QuorumMarginCheck(), MEMBERS),
+            row("member-down", "members", new MemberDownCheck(), MEMBERS),
+            row("no-leader", "members", new NoLeaderCheck(), STATUS),
+            row("cluster-id", "members", new ClusterIdCheck(), STATUS),
+            row("member-list", "members", new MemberListCheck(), OWN_MEMBER_LIST),
+            row("unstarted-member", "members", new UnstartedMemberCheck(), MEMBERS),
+            row("learner", "members", new LearnerCheck(), MEMBERS),
+            row("even-voters", "members", new EvenVotersCheck(), MEMBERS),
+            row("not-ready", "members", new ReadinessCheck(), STATUS),
+            row("raft-lag", "members", new RaftLagCheck(), STATUS),
+            row("data-hash", "data hashes", new DataHashCheck(), HASHES),
+            row("alarm", "alarms", new AlarmCheck(), MEMBERS),
+            row("quota", "database size", new QuotaCheck(), QUOTA),
+            row("database-growth", "database size", new DatabaseGrowthCheck(), QUOTA, METRICS),
+            row("fragmentation", "database size", new FragmentationCheck(), STATUS),
+            row("no-backup", "backups", new MissingBackupCheck(), SCHEDULES),
+            row("backup-age", "backups", new BackupAgeCheck(), SCHEDULES),
+            row("continuous-backup", "backups", new ContinuousBackupCheck()),
+            row("snapshot-schedule", "hosts", new SnapshotScheduleCheck(), HOST),
+            row("unused-leases", "leases", new UnusedLeasesCheck(), LEASES),
+            row("certificate-expiry", "certificates", new CertificateExpiryCheck(), SERVED_CERTIFICATE, HOST),
+            row("client-no-tls", "TLS", new ClientTlsCheck(), MEMBERS),
+            row("peer-no-tls", "TLS", new PeerTlsCheck(), MEMBERS),
+            row("version-skew", "versions", new VersionSkewCheck(), STATUS),
+            row("known-bug", "versions", new AdvisoryCheck(), STATUS),
+            row("downgrade", "versions", new DowngradeCheck(), STATUS),
+            row("metrics-unreadable", "metrics", new MissingMetricsCheck(), STATUS),
+            row("slow-fsync", "metrics", new FsyncCheck(), METRICS),
+            row("slow-commit", "metrics", new CommitCheck(), METRICS),
+            row("slow-peer", "metrics", new PeerLatencyCheck(), METRICS),
+            row("slow-requests", "metrics", new SlowRequestsCheck(), REQUEST_METRICS),
+            row("failed-proposals", "metrics", new FailedProposalsCheck(), METRICS),
+            row("failed-requests", "metrics", new FailedRequestsCheck(), METRICS),
+            row("peer-send-failures", "metrics", new PeerSendCheck(), METRICS),
+            row("leader-changes", "metrics", new LeaderChangesCheck(), METRICS),
+            row("open-files", "metrics", new OpenFilesCheck(), METRICS),
+            row("host-unreachable", "hosts", new UncheckedHostCheck(), HOST),
+            row("disk-space", "hosts", new DiskSpaceCheck(), FREE_SPACE, STATUS),
+            row("host-clock", "hosts", new HostClockCheck(), HOST),
+            row("peer-port", "hosts", new PeerPortCheck(), HOST, STATUS),
+            row("force-new-cluster-flag", "hosts", new ForceFlagCheck(), HOST),
+            row("empty-start", "hosts", new EmptyStartCheck(), HOST_FILES),
+            row("drift", "hosts", new DriftCheck(), HOST_FILES));
 
     private DoctorChecks() {}
 
-    public static Checks<ExaminedCluster> all() {
-        return new Checks<>(List.copyOf(LISTED));
+    private static Row row(String id, String topic, DoctorCheck check, CheckInput... inputs) {
+        return new Row(id, topic, check, List.of(inputs));
+    }
+
+    public static List<String> ids() {
+        return LISTED.stream().map(Row::id).toList();
+    }
+
+    public static List<CheckOutcome> run(ExaminedCluster cluster) {
+        return LISTED.stream().map(row -> row.run(cluster)).toList();
     }
 }

@@ -1,7 +1,5 @@
 package dev.quorate.feature.observe.doctor.check;
 
-import dev.quorate.change.step.member.GuardManifest;
-import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
@@ -19,10 +17,7 @@ final class DriftCheck implements DoctorCheck {
             String member = outcome.step().target();
             if (outcome.failure().isPresent()) {
                 findings.warning(member, outcome.failure().get().failure().what(), "cluster drift");
-            } else if (outcome.before() instanceof StepState.Needed needed
-                    && (outcome.step() instanceof PreventEmptyStart || outcome.step() instanceof GuardManifest)) {
-                findings.warning(member, needed.why() + ", and create an empty cluster", "cluster guard");
-            } else if (outcome.before() instanceof StepState.Needed needed) {
+            } else if (outcome.before() instanceof StepState.Needed needed && !EmptyStartCheck.isGuard(outcome)) {
                 Severity severity = outcome.step().exposesSecrets() ? Severity.BLOCKER : Severity.WARNING;
                 findings.add(new Finding(
                         severity,

@@ -12,7 +12,7 @@ final class QuorumMarginCheck implements DoctorCheck {
         Quorum votes = cluster.state().votes();
         String counted = votes.healthy() + " of " + votes.voters() + " voting members are healthy, " + votes.needed()
                 + " are needed";
-        if (!cluster.state().quorum()) {
+        if (cluster.answers() && !cluster.state().quorum()) {
             findings.blocker("no quorum, nothing can be written: " + counted, "recover");
         } else if (votes.present()
                 && !cluster.state().partlyHidden()

@@ -30,6 +30,10 @@ final class SlowRequestsCheck implements DoctorCheck {
         }
     }
 
+    static boolean isMeasured(MemberReadings member) {
+        return !methods(member).isEmpty();
+    }
+
     private static List<String> methods(MemberReadings member) {
         return member.metrics().stream()
                 .flatMap(period -> period.after().labels(LIMITS.histogram() + "_bucket", "grpc_method").stream())

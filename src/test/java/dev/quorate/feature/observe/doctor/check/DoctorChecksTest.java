@@ -19,7 +19,7 @@ class DoctorChecksTest {
                         .toList();
 
         assertThat(DoctorChecks.LISTED)
-                .extracting(check -> check.getClass().getName())
+                .extracting(row -> row.check().getClass().getName())
                 .containsExactlyInAnyOrderElementsOf(declared);
     }
 }

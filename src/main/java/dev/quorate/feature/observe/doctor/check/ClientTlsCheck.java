@@ -3,14 +3,14 @@ package dev.quorate.feature.observe.doctor.check;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Findings;
 
-/** Finds client ports and peer ports that serve other machines without TLS. */
-final class OpenAccessCheck implements DoctorCheck {
+/** Finds client ports that serve other machines without TLS. */
+final class ClientTlsCheck implements DoctorCheck {
 
     @Override
     public void check(ExaminedCluster cluster, Findings findings) {
         boolean reachable = cluster.state().members().stream()
                 .flatMap(member -> member.member().clientUrls().stream())
-                .anyMatch(OpenAccessCheck::isOpen);
+                .anyMatch(ClientTlsCheck::isOpen);
         if (reachable && cluster.authentication().filter(on -> !on).isPresent()) {
             findings.warning(
                     "anybody who reaches the client port can read and change everything",
@@ -18,16 +18,9 @@ final class OpenAccessCheck implements DoctorCheck {
         } else if (reachable) {
             findings.warning("passwords and data cross the network unencrypted", "serve clients with TLS");
         }
-        if (cluster.state().members().stream()
-                .flatMap(member -> member.member().peerUrls().stream())
-                .anyMatch(OpenAccessCheck::isOpen)) {
-            findings.warning(
-                    "members talk without TLS: anybody who reaches the peer port can pose as one",
-                    "serve peers with TLS, or let a firewall admit only the members");
-        }
     }
 
-    private static boolean isOpen(String url) {
+    static boolean isOpen(String url) {
         return url.startsWith("http://") && !url.matches("http://(localhost|127\\.|\\[::1]).*");
     }
 }

@@ -1,0 +1,65 @@
+package dev.quorate.feature.observe.doctor;
+
+import dev.quorate.feature.observe.doctor.check.CheckGap;
+import dev.quorate.feature.observe.doctor.check.CheckOutcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Says in a few lines what {@code doctor} has checked, what it has not checked, and what was muted. */
+final class CheckSummary {
+
+    private static final int MOST_IDS = 4;
+
+    private CheckSummary() {}
+
+    static List<String> of(DoctorReport report) {
+        List<String> lines = new ArrayList<>();
+        if (report.diagnosis().healthy()) {
+            lines.add("Checked: " + String.join(", ", checkedTopics(report.outcomes())) + ".");
+        }
+        lines.addAll(notChecked(report));
+        if (!report.hidden().isEmpty()) {
+            lines.add(report.hidden().stream()
+                    .map(DoctorReport.Entry::id)
+                    .distinct()
+                    .collect(Collectors.joining(", ", "Muted findings: ", ".")));
+        }
+        return lines;
+    }
+
+    /** A topic counts if none of its checks is unknown, and at least one has run. */
+    private static Set<String> checkedTopics(List<CheckOutcome> outcomes) {
+        Set<String> topics = new LinkedHashSet<>();
+        outcomes.stream().filter(outcome -> !outcome.skipped()).forEach(outcome -> topics.add(outcome.topic()));
+        outcomes.stream().filter(CheckOutcome::unknown).forEach(outcome -> topics.remove(outcome.topic()));
+        return topics;
+    }
+
+    /** One line for each reason. */
+    private static List<String> notChecked(DoctorReport report) {
+        Map<String, Set<String>> ids = new LinkedHashMap<>();
+        Map<String, Set<String>> members = new LinkedHashMap<>();
+        for (CheckOutcome outcome : report.outcomes()) {
+            for (CheckGap gap : report.muted().contains(outcome.id()) ? List.<CheckGap>of() : outcome.gaps()) {
+                ids.computeIfAbsent(gap.reason(), _ -> new LinkedHashSet<>()).add(outcome.id());
+                members.computeIfAbsent(gap.reason(), _ -> new LinkedHashSet<>())
+                        .add(gap.member());
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        ids.forEach((reason, checks) -> {
+            String where = String.join(", ", members.getOrDefault(reason, Set.of()));
+            lines.add("Not checked%s: %s (%s)."
+                    .formatted(
+                            where.isEmpty() ? "" : " on " + where,
+                            checks.size() > MOST_IDS ? checks.size() + " checks" : String.join(", ", checks),
+                            reason));
+        });
+        return lines;
+    }
+}

@@ -1,0 +1,100 @@
+package dev.quorate.feature.observe.doctor;
+
+import dev.quorate.feature.observe.doctor.check.CheckOutcome;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.KnownBackup;
+import dev.quorate.feature.observe.doctor.reading.KnownCertificate;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.output.LineSink;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The result of {@code doctor} as metrics. Messages are not labels: they contain measured values, so each run would start a
+ * new series, and no alert would ever stay pending long enough to fire.
+ *
+ * @param name of the cluster
+ */
+record DoctorMetrics(String name, ExaminedCluster cluster, DoctorReport report) {
+
+    /** Not {@code cluster}, which many installations of Prometheus set for every target. */
+    private static final String CLUSTER = "etcd_cluster";
+
+    void write(LineSink out) {
+        List.of(lastRun(), up(), findings(), checks(), backups(), certificates())
+                .forEach(gauge -> gauge.write(out));
+    }
+
+    private PrometheusText lastRun() {
+        return new PrometheusText(
+                        "quorate_doctor_last_run_timestamp_seconds", "When doctor examined the cluster.", CLUSTER)
+                .add(cluster.time().getEpochSecond(), name);
+    }
+
+    private PrometheusText up() {
+        return new PrometheusText("quorate_doctor_up", "Whether any member reported the state of the cluster.", CLUSTER)
+                .add(cluster.answers() ? 1 : 0, name);
+    }
+
+    private PrometheusText findings() {
+        var gauge = new PrometheusText(
+                "quorate_doctor_finding", "A finding that is not muted.", CLUSTER, "id", "severity", "member");
+        for (DoctorReport.Entry entry : report.shown()) {
+            Finding finding = entry.finding();
+            gauge.add(
+                    1,
+                    name,
+                    entry.id(),
+                    finding.severity().word(),
+                    finding.location().toString());
+        }
+        return gauge;
+    }
+
+    /** A check with a finding on one member may be unknown on another, and then has both results. */
+    private PrometheusText checks() {
+        var gauge = new PrometheusText(
+                "quorate_doctor_check",
+                "The result of a check: passed, found, unknown, skipped or muted.",
+                CLUSTER,
+                "id",
+                "result");
+        for (CheckOutcome outcome : report.outcomes()) {
+            gauge.add(1, name, outcome.id(), report.result(outcome));
+            if (outcome.unknown() && !report.muted().contains(outcome.id())) {
+                gauge.add(1, name, outcome.id(), "unknown");
+            }
+        }
+        return gauge;
+    }
+
+    private PrometheusText backups() {
+        var gauge = new PrometheusText(
+                "quorate_backup_age_seconds",
+                "The age of the newest backup from each source.",
+                CLUSTER,
+                "source",
+                "location");
+        for (KnownBackup backup : cluster.backups()) {
+            gauge.add(backup.age().toSeconds(), name, backup.source(), backup.location());
+        }
+        return gauge;
+    }
+
+    private PrometheusText certificates() {
+        var gauge = new PrometheusText(
+                "quorate_certificate_expiry_timestamp_seconds",
+                "When a certificate of a member expires.",
+                CLUSTER,
+                "member",
+                "certificate");
+        for (KnownCertificate certificate : cluster.certificates()) {
+            gauge.add(
+                    certificate.expires().getEpochSecond(),
+                    name,
+                    certificate.member(),
+                    certificate.file().map(Path::toString).orElse("served"));
+        }
+        return gauge;
+    }
+}

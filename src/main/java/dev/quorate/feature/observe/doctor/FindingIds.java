@@ -1,0 +1,40 @@
+package dev.quorate.feature.observe.doctor;
+
+import dev.quorate.base.failure.Nearest;
+import dev.quorate.feature.observe.doctor.check.DoctorChecks;
+import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.session.health.ClusterCondition;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The IDs that a finding can have: that of a condition of the diagnosis, or that of a check. */
+final class FindingIds {
+
+    static final List<String> ALL = Stream.concat(
+                    Arrays.stream(ClusterCondition.values())
+                            .filter(condition -> condition != ClusterCondition.HEALTHY)
+                            .map(FindingIds::of),
+                    DoctorChecks.ids().stream())
+            .toList();
+
+    static final ValueType<String> TYPE = new ValueType<>("id", ALL, CompletionKind.CHOICE, FindingIds::parse);
+
+    private FindingIds() {}
+
+    static String of(ClusterCondition condition) {
+        return condition.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static String parse(String word) throws BadValueException {
+        if (!ALL.contains(word)) {
+            throw new BadValueException(Nearest.to(word, ALL)
+                    .map(nearest -> "no finding has this ID; did you mean " + nearest + "?")
+                    .orElse("no finding has this ID; doctor shows the ID next to each finding"));
+        }
+        return word;
+    }
+}

@@ -1,0 +1,114 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.observe.doctor.reading.HostReading;
+import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.kernel.plan.StepState;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A reading that checks depend on. Where it is missing, those checks are unknown and do not count as passed. */
+enum CheckInput {
+    /** The list of members. */
+    MEMBERS,
+    STATUS,
+    METRICS,
+    /** The metrics that etcd serves only with {@code --metrics=extensive}. */
+    REQUEST_METRICS,
+    QUOTA,
+    OWN_MEMBER_LIST,
+    SERVED_CERTIFICATE,
+    HASHES,
+    LEASES,
+    HOST,
+    FREE_SPACE,
+    HOST_FILES,
+    /** The snapshot schedules, which matter only if no recent backup is known without them. */
+    SCHEDULES;
+
+    List<CheckGap> gaps(ExaminedCluster cluster) {
+        return switch (this) {
+            case MEMBERS ->
+                members(cluster, _ -> true, "").stream()
+                        .filter(gap -> gap.member().isEmpty())
+                        .toList();
+            case STATUS -> members(cluster, _ -> true, "");
+            case METRICS -> members(cluster, member -> member.metrics().isPresent(), "metrics cannot be read");
+            case REQUEST_METRICS -> requestMetrics(cluster);
+            case QUOTA -> members(cluster, member -> member.quota().isPresent(), "quota cannot be read");
+            case OWN_MEMBER_LIST -> members(cluster, CheckInput::hasMemberList, "member list cannot be read");
+            case SERVED_CERTIFICATE -> members(cluster, CheckInput::hasCertificate, "certificate cannot be read");
+            case HASHES -> hashes(cluster);
+            case LEASES ->
+                cluster.data().leases().isPresent()
+                        ? List.of()
+                        : List.of(CheckGap.unknown("", "the leases cannot be listed"));
+            case HOST -> hosts(cluster, _ -> true, "");
+            case FREE_SPACE -> hosts(cluster, host -> host.free().isPresent(), "free disk space cannot be read");
+            case HOST_FILES -> hostFiles(cluster);
+            case SCHEDULES -> BackupAgeCheck.hasRecentBackup(cluster) ? List.of() : HOST.gaps(cluster);
+        };
+    }
+
+    private static List<CheckGap> members(ExaminedCluster cluster, Predicate<MemberReadings> has, String otherwise) {
+        if (!cluster.answers()) {
+            return List.of(CheckGap.unknown("", "no member reports its state"));
+        }
+        if (cluster.state().behindProxy()) {
+            return List.of(CheckGap.unknown("", "a gRPC proxy hides the members"));
+        }
+        return cluster.members().stream()
+                .filter(member -> member.status().isEmpty() || !has.test(member))
+                .map(member -> CheckGap.unknown(member.name(), member.status().isEmpty() ? "not answering" : otherwise))
+                .toList();
+    }
+
+    private static List<CheckGap> hosts(ExaminedCluster cluster, Predicate<HostReading> has, String otherwise) {
+        if (cluster.hosts().replies().isEmpty()) {
+            return List.of(CheckGap.skipped("host checks need a cluster file, and --no-hosts turns them off"));
+        }
+        return cluster.hosts().replies().stream()
+                .filter(reply -> reply.value().filter(has).isEmpty())
+                .map(reply -> CheckGap.unknown(
+                        reply.member(), reply.value().isEmpty() ? "host cannot be inspected" : otherwise))
+                .toList();
+    }
+
+    private static List<CheckGap> hostFiles(ExaminedCluster cluster) {
+        Stream<CheckGap> uncompared = cluster.hosts().drift().stream()
+                .filter(outcome -> outcome.failure().isPresent() || outcome.before() instanceof StepState.Blocked)
+                .map(outcome -> CheckGap.unknown(outcome.step().target(), "some files cannot be compared"));
+        return Stream.concat(HOST.gaps(cluster).stream(), uncompared).toList();
+    }
+
+    private static List<CheckGap> requestMetrics(ExaminedCluster cluster) {
+        List<CheckGap> gaps = METRICS.gaps(cluster);
+        return gaps.isEmpty() && !cluster.members().stream().allMatch(SlowRequestsCheck::isMeasured)
+                ? List.of(CheckGap.skipped("etcd does not run with --metrics=extensive"))
+                : gaps;
+    }
+
+    private static List<CheckGap> hashes(ExaminedCluster cluster) {
+        if (!cluster.answers()) {
+            return MEMBERS.gaps(cluster);
+        }
+        List<CheckGap> gaps = cluster.data().hashes().uncompared().stream()
+                .map(member -> CheckGap.unknown(member.name(), member.why()))
+                .toList();
+        return gaps.isEmpty() && cluster.members().size() == 1
+                ? List.of(CheckGap.skipped("the cluster has only one member"))
+                : gaps;
+    }
+
+    /** A learner refuses to list the members. */
+    private static boolean hasMemberList(MemberReadings member) {
+        return member.memberList().isPresent() || !member.state().votes();
+    }
+
+    private static boolean hasCertificate(MemberReadings member) {
+        return member.certificate().isPresent()
+                || member.state().endpoint().filter(Endpoint::secure).isEmpty();
+    }
+}

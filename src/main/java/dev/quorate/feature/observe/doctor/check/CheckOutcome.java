@@ -1,0 +1,27 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.kernel.finding.Finding;
+import java.util.List;
+
+/**
+ * The result of one check. It has passed only if it has neither findings nor gaps.
+ *
+ * @param id the stable ID of the check and of its findings
+ * @param topic the name under which the summary lists the check
+ */
+public record CheckOutcome(String id, String topic, List<Finding> findings, List<CheckGap> gaps) {
+
+    public CheckOutcome {
+        findings = List.copyOf(findings);
+        gaps = List.copyOf(gaps);
+    }
+
+    /** Whether the check should have covered something, but could not. */
+    public boolean unknown() {
+        return gaps.stream().anyMatch(gap -> !gap.skipped());
+    }
+
+    public boolean skipped() {
+        return gaps.stream().anyMatch(CheckGap::skipped);
+    }
+}

@@ -1,0 +1,28 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.change.step.member.GuardManifest;
+import dev.quorate.change.step.member.PreventEmptyStart;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
+
+/** Finds members that would create an empty cluster if they started without their data. */
+final class EmptyStartCheck implements DoctorCheck {
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (StepOutcome outcome : cluster.hosts().drift()) {
+            if (isGuard(outcome)
+                    && outcome.failure().isEmpty()
+                    && outcome.before() instanceof StepState.Needed needed) {
+                findings.warning(
+                        outcome.step().target(), needed.why() + ", and create an empty cluster", "cluster guard");
+            }
+        }
+    }
+
+    static boolean isGuard(StepOutcome outcome) {
+        return outcome.step() instanceof PreventEmptyStart || outcome.step() instanceof GuardManifest;
+    }
+}

@@ -1,0 +1,17 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Findings;
+
+/** Warns if no backup is known. It cannot see backups made by other tools, so this is never a blocker. */
+final class MissingBackupCheck implements DoctorCheck {
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        if (cluster.backups().isEmpty()) {
+            findings.warning(
+                    "no snapshot of this cluster was found, and no continuous backup",
+                    "run 'snapshot save' or 'snapshot schedule'; if another tool makes the backups, add --mute no-backup");
+        }
+    }
+}
