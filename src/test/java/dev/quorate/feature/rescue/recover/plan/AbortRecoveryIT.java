@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.quorate.Program;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.Interruption;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.MemberStorage;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.operation.PlanOptions;
@@ -118,7 +117,7 @@ class AbortRecoveryIT {
             }
         };
         assertThatThrownBy(() -> cluster.operations().change(cluster.known(), restore, interruption))
-                .isInstanceOf(OperatorException.class);
+                .isInstanceOf(Interruption.class);
         return RecoveryRecord.read(cluster.known().home()).orElseThrow();
     }
 
