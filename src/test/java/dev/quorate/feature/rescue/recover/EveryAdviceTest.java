@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Assesses every combination of three members in their known conditions. */
 class EveryAdviceTest {
 
-    private static final List<UnaryOperator<BrokenCluster>> MEMBERS = List.of(
+    static final List<UnaryOperator<BrokenCluster>> MEMBERS = List.of(
             BrokenCluster::serving,
             cluster -> cluster.serving("memberID:1 alarm:NOSPACE "),
             cluster -> cluster.serving("memberID:2 alarm:CORRUPT "),
@@ -39,7 +39,7 @@ class EveryAdviceTest {
             BrokenCluster::off,
             BrokenCluster::unreadable);
 
-    private static List<Assessment> all() {
+    static List<Assessment> all() {
         List<Assessment> all = new ArrayList<>();
         for (var first : MEMBERS) {
             for (var second : MEMBERS) {
