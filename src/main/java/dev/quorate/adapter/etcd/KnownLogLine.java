@@ -18,7 +18,19 @@ import java.util.Optional;
  * @param remedy what to do, as commands if possible
  * @param source where this is documented
  */
-public record KnownLogLine(String releases, String text, String cause, String remedy, String source) {
+public record KnownLogLine(String releases, String text, String cause, Repair repair, String remedy, String source) {
+    /** The command that repairs the member, if one command is enough. */
+    public enum Repair {
+        REPLACE_MEMBER("member replace NAME"),
+        REBUILD_MEMBER("recover member NAME"),
+        OTHER("");
+
+        private final String command;
+
+        Repair(String command) {
+            this.command = command;
+        }
+    }
 
     private static final String FILE = "log-lines.txt";
 
@@ -45,6 +57,16 @@ public record KnownLogLine(String releases, String text, String cause, String re
         if (cells.size() != 5) {
             throw new IllegalArgumentException("not a known line: " + line);
         }
-        return new KnownLogLine(cells.get(0), cells.get(1), cells.get(2), cells.get(3), cells.get(4));
+        Repair repair = Arrays.stream(Repair.values())
+                .filter(each -> each.name().equals(cells.get(3)))
+                .findFirst()
+                .orElse(Repair.OTHER);
+        String remedy = repair == Repair.OTHER ? cells.get(3) : repair.command;
+        return new KnownLogLine(cells.get(0), cells.get(1), cells.get(2), repair, remedy, cells.get(4));
+    }
+
+    /** The remedy, with {@code member} in place of {@code NAME}. */
+    public String remedyFor(String member) {
+        return remedy.replace("NAME", member);
     }
 }

@@ -12,6 +12,9 @@ public enum Refusal {
     DRY_RUN,
     /** Not a refusal by etcd: the operator answered no, or approved another plan. */
     NOT_CONFIRMED,
+    /** Not a refusal by etcd: its process exited after it was started. */
+    PROCESS_EXITED,
+
     /** Authentication is enabled, but the client is not logged in. */
     NOT_LOGGED_IN,
     WRONG_PASSWORD,

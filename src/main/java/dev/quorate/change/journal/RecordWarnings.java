@@ -30,14 +30,19 @@ public record RecordWarnings(QuorateHome home, Sessions sessions, SizeLog sizes,
      * @param asked see {@link SeenRevision#above}
      */
     public Optional<String> fallenRevision(ResponseHeader header, Instant asked) {
+        return highestRevision(header, asked)
+                .filter(earlier -> earlier.isLostAt(header.revision()))
+                .map(earlier -> "warning: the revision is %d, but was %d before, so data may be lost: run recover"
+                        .formatted(header.revision(), earlier.revision()));
+    }
+
+    /** The highest revision on record for the cluster of {@code header}; empty unless it was built or adopted here. */
+    public Optional<RevisionRecord> highestRevision(ResponseHeader header, Instant asked) {
         return cluster()
                 .flatMap(known -> RevisionRecord.of(known)
                         .map(record -> new SeenRevision(known)
                                 .above(header, asked)
-                                .orElseGet(() -> record.highest(sizes.of(header.clusterId()), clock.instant()))))
-                .filter(earlier -> earlier.isLostAt(header.revision()))
-                .map(earlier -> "warning: the revision is %d, but was %d before, so data may be lost: run recover"
-                        .formatted(header.revision(), earlier.revision()));
+                                .orElseGet(() -> record.highest(sizes.of(header.clusterId()), clock.instant()))));
     }
 
     /** Like {@link #fallenRevision}, but for any saved context. Records the revision if it is the highest so far. */
@@ -68,7 +73,7 @@ public record RecordWarnings(QuorateHome home, Sessions sessions, SizeLog sizes,
     }
 
     /** Empty if the line names endpoints, which may be those of another cluster. */
-    Optional<ClusterHome> cluster() {
+    public Optional<ClusterHome> cluster() {
         Session session = sessions.current();
         return session.cluster()
                 .filter(_ -> session.layers().line().find(SettingName.ENDPOINTS).isEmpty())

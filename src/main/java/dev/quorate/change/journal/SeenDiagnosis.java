@@ -1,12 +1,10 @@
 package dev.quorate.change.journal;
 
 import dev.quorate.base.files.AtomicFile;
-import dev.quorate.base.time.DurationText;
 import dev.quorate.change.home.ClusterHome;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.Diagnosis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,60 +13,89 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A fault that {@code recover}, {@code doctor} or {@code cluster up} has found, and that the endpoints alone do not show: a full disk, or members
- * whose data differs. It is recorded so that {@code status} and the prompt do not call that cluster healthy. It holds until
- * the next such check, until the members or their data are replaced, and at most for an hour.
+ * A fault that {@code recover}, {@code doctor} or {@code cluster up} has found, and that the endpoints alone do not show: a full disk,
+ * or members whose data differs. It is recorded so that {@code status} and the prompt do not call that cluster healthy.
+ *
+ * <p>A finding holds until a check shows that it is over, or until the members or their data are replaced. Data that differs does
+ * not repair itself. All other findings also end when a member starts or stops, and after an hour.
  *
  * @param members what the endpoints said of the members then
  */
 public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severity severity, String members) {
-
     private static final Duration LONGEST = Duration.ofHours(1);
 
-    /** These concern the user or this machine's records, which every command sees for itself. */
-    private static final Set<ClusterCondition> NOT_KEPT =
-            Set.of(ClusterCondition.HEALTHY, ClusterCondition.LOCKED_OUT, ClusterCondition.RECOVERING);
+    public static SeenDiagnosis found(ClusterState state, ClusterCondition condition, Severity severity, Instant now) {
+        return new SeenDiagnosis(now, condition, severity, members(state, condition));
+    }
 
     private static Path file(ClusterHome home) {
         return home.directory().resolve("journal").resolve("diagnosis");
     }
 
-    /** Records {@code found} if it is worse than what {@code state} shows, else deletes the record. */
-    public static void keep(ClusterHome home, ClusterState state, Diagnosis found, Instant now) {
-        boolean hidden = found.severity().compareTo(Diagnosis.of(state, "").severity()) > 0
-                && !NOT_KEPT.contains(found.condition());
+    /** Records {@code condition} in addition to the findings that still hold. */
+    public static void add(ClusterHome home, ClusterState state, ClusterCondition condition, Instant now) {
+        Stream<SeenDiagnosis> others = of(home, state, now).stream().filter(seen -> seen.condition != condition);
+        replace(
+                home,
+                Stream.concat(Stream.of(found(state, condition, condition.severity(), now)), others)
+                        .toList());
+    }
+
+    /** Makes {@code findings} the only ones on record. */
+    public static void replace(ClusterHome home, List<SeenDiagnosis> findings) {
         try {
-            if (hidden) {
-                AtomicFile.write(
-                        file(home),
-                        "%s %s %s %s\n"
-                                .formatted(
-                                        now, found.condition(), found.severity(), members(state, found.condition())));
-            } else {
+            if (findings.isEmpty()) {
                 Files.deleteIfExists(file(home));
+            } else {
+                AtomicFile.write(
+                        file(home), findings.stream().map(SeenDiagnosis::line).collect(Collectors.joining()));
             }
         } catch (IOException _) {
             return; // the operator's command does not depend on the record
         }
     }
 
-    /** Empty if none is recorded, if it is out of date, or if the record cannot be read. */
-    static Optional<SeenDiagnosis> of(ClusterHome home, ClusterState state, Instant now) {
-        return read(home)
-                .filter(seen -> seen.members.equals(members(state, seen.condition)))
-                .filter(seen ->
-                        !seen.checked.isAfter(now) && seen.checked.plus(LONGEST).isAfter(now))
-                .filter(seen -> RevisionRecord.of(home).stream()
-                        .noneMatch(data -> data.time().isAfter(seen.checked)));
+    private String line() {
+        return "%s %s %s %s\n".formatted(checked, condition, severity, members);
     }
 
-    private static Optional<SeenDiagnosis> read(ClusterHome home) {
+    /** The findings that still hold. Lines that cannot be read are skipped. */
+    public static List<SeenDiagnosis> of(ClusterHome home, ClusterState state, Instant now) {
         try {
-            String[] words = Files.readString(file(home)).strip().split(" ");
+            return Files.readAllLines(file(home)).stream()
+                    .flatMap(line -> parse(line).stream())
+                    .filter(seen -> seen.holds(state, now))
+                    .filter(seen -> RevisionRecord.of(home).stream()
+                            .noneMatch(data -> data.time().isAfter(seen.checked)))
+                    .toList();
+        } catch (IOException _) {
+            return List.of();
+        }
+    }
+
+    private boolean holds(ClusterState state, Instant now) {
+        if (condition == ClusterCondition.CORRUPT) {
+            // A member that has joined since does not repair the others.
+            return ids(members(state, condition)).containsAll(ids(members));
+        }
+        return members.equals(members(state, condition))
+                && !checked.isAfter(now)
+                && checked.plus(LONGEST).isAfter(now);
+    }
+
+    private static List<String> ids(String members) {
+        return Stream.of(members.split(","))
+                .map(member -> member.replaceFirst(":.*", ""))
+                .toList();
+    }
+
+    private static Optional<SeenDiagnosis> parse(String line) {
+        String[] words = line.strip().split(" ");
+        try {
             return words.length == 4
                     ? Optional.of(new SeenDiagnosis(
                             Instant.parse(words[0]),
@@ -76,7 +103,7 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
                             Severity.valueOf(words[2]),
                             words[3]))
                     : Optional.empty();
-        } catch (IOException | DateTimeException | IllegalArgumentException _) {
+        } catch (DateTimeException | IllegalArgumentException _) {
             return Optional.empty();
         }
     }
@@ -89,15 +116,5 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
                                 ? member.role().name()
                                 : member.healthy()))
                 .collect(Collectors.joining(","));
-    }
-
-    /** {@code found}, unless this is worse. */
-    Diagnosis addTo(Diagnosis found, String flags, Instant now) {
-        String age =
-                "found %s ago, and not checked since".formatted(DurationText.rough(Duration.between(checked, now)));
-        return severity.compareTo(found.severity()) > 0
-                ? found.refinedTo(condition, List.of(age), List.of(Diagnosis.closerCheck(flags)))
-                        .atLeast(severity)
-                : found;
     }
 }

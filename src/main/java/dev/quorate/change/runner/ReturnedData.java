@@ -11,7 +11,6 @@ import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberHashes;
 import java.time.Clock;
 import java.util.Optional;
@@ -41,7 +40,7 @@ final class ReturnedData {
             if (!hashes.differ()) {
                 return Optional.empty();
             }
-            SeenDiagnosis.keep(home, state, Diagnosis.of(ClusterCondition.CORRUPT, ""), clock.instant());
+            SeenDiagnosis.add(home, state, ClusterCondition.CORRUPT, clock.instant());
             return Optional.of(OperatorException.of(
                     ExitCode.ERROR,
                     "the members run, but their data differs: " + hashes.text(state.members()),

@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.diagnosis.DiagnosisRules;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.health.ClusterHealth;
@@ -24,7 +25,8 @@ public record SessionFacts(Sessions sessions, Connections connections) implement
 
     @Override
     public ClusterHealth health() throws InterruptedException {
-        return ClusterHealth.of(sessions.current().cluster(), probe());
+        ProbeResult result = probe();
+        return ClusterHealth.of(sessions.current().cluster(), result, DiagnosisRules.diagnose(result));
     }
 
     @Override

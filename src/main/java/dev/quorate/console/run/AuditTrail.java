@@ -11,11 +11,15 @@ import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.session.Session;
 import dev.quorate.session.audit.AuditEvent;
+import dev.quorate.session.audit.AuditNote;
 import dev.quorate.session.audit.Auditor;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -83,10 +87,16 @@ public final class AuditTrail {
             return List.of();
         }
         Failure failure = failed.failure();
-        return Stream.concat(
-                        Stream.of("error: " + failure.what()),
-                        Stream.ofNullable(failure.hint()).map(hint -> "hint: " + hint))
-                .toList();
+        List<String> notes = new ArrayList<>(List.of(AuditNote.ERROR.of(failure.what())));
+        Optional.ofNullable(failure.hint()).map(AuditNote.HINT::of).ifPresent(notes::add);
+        // The failure of a plan wraps that of its step.
+        boolean exited = Stream.<Throwable>iterate(failed, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof OperatorException step
+                        && step.failure().refusal() == Refusal.PROCESS_EXITED);
+        if (exited) {
+            notes.add(AuditNote.CAUSE.of(Refusal.PROCESS_EXITED.name()));
+        }
+        return notes;
     }
 
     private static int statusOf(Exception thrown) {

@@ -6,12 +6,10 @@ import dev.quorate.kernel.output.Colour;
 import dev.quorate.kernel.output.Visible;
 import dev.quorate.session.Protection.State;
 import dev.quorate.session.Session;
-import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterHealth;
 import dev.quorate.session.health.SeenHealth;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
@@ -27,17 +25,6 @@ final class PromptPainter {
 
     private static final int FEW_DAYS = 14;
     private static final List<Colour> CONTEXT_COLOURS = List.of(Colour.CYAN, Colour.BLUE, Colour.MAGENTA, Colour.GREEN);
-
-    /** The conditions that the votes and the alarms do not show. */
-    private static final Map<ClusterCondition, String> WORDS = Map.of(
-            ClusterCondition.SPLIT, "SPLIT",
-            ClusterCondition.OLDER_DATA, "DATA-LOST",
-            ClusterCondition.CORRUPT, "CORRUPT",
-            ClusterCondition.WRITES_HANG, "WRITES-HANG",
-            ClusterCondition.SERVES_ON_FULL_DISK, "DISK-FULL",
-            ClusterCondition.SLOW_DISK, "SLOW-DISK",
-            ClusterCondition.MIXED_VERSIONS, "MIXED-VERSIONS",
-            ClusterCondition.PARTLY_HIDDEN, "PARTLY-SEEN");
 
     private final TerminalStyle look;
 
@@ -147,8 +134,8 @@ final class PromptPainter {
         if (!health.quorum()) {
             styled(prompt, look.in(Colour.RED), " NO-QUORUM");
         }
-        String word = WORDS.get(health.diagnosis().condition());
-        if (word != null && !health.alarms().contains(word)) {
+        String word = health.diagnosis().condition().promptWord();
+        if (!word.isEmpty() && !health.alarms().contains(word)) {
             styled(prompt, colour(health), " " + word);
         }
         for (String alarm : health.alarms()) {

@@ -5,56 +5,272 @@ import static dev.quorate.kernel.finding.Severity.NOTE;
 import static dev.quorate.kernel.finding.Severity.WARNING;
 
 import dev.quorate.kernel.finding.Severity;
-import java.util.Locale;
+import dev.quorate.session.health.Observation.Subject;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** What is wrong with a cluster as a whole. */
+/** What is wrong with a cluster as a whole. Everything that depends on the condition is a column here. */
 public enum ClusterCondition {
-    HEALTHY(NOTE, "healthy", ""),
-    DEGRADED(WARNING, "degraded: the cluster serves, but not every member does", "member-stopped"),
-    DAMAGED_MEMBER(WARNING, "a member has damaged data", "corrupt-member"),
-    PARTLY_HIDDEN(NOTE, "unknown: the cluster serves, but not every member can be seen from here", ""),
-    SERVES_ON_FULL_DISK(BLOCKER, "the cluster serves, but the disk of a member is full", "disk-full"),
-    WRITES_HANG(BLOCKER, "writes hang: the leader answers reads, but completes no write", "writes-hang"),
-    NO_SPACE(BLOCKER, "out of space: writes are refused", "no-space"),
-    DISK_FULL(BLOCKER, "no quorum: the disk of a member is full", "disk-full"),
-    CORRUPT(BLOCKER, "a member has damaged data", "corrupt-member"),
-    LOCKED_OUT(WARNING, "etcd refuses this user", "locked-out"),
-    CERTIFICATES_EXPIRED(BLOCKER, "certificates have expired", "certificates-expired"),
-    CERTIFICATES_REJECTED(BLOCKER, "certificates and trusted CAs do not match", "ca-rotated"),
-    NETWORK_SPLIT(BLOCKER, "network split: the majority serves, the others are cut off", "network-split"),
-    MIXED_VERSIONS(WARNING, "members run different versions: an upgrade or downgrade is unfinished", "upgrade-stopped"),
-    SLOW_DISK(WARNING, "the disk of the leader is slow", "slow-disk"),
-    MISCONFIGURED(BLOCKER, "no quorum: members cannot start with their configuration", "wrong-configuration"),
-    MOVED(BLOCKER, "no quorum: too many members have new addresses", "addresses-changed"),
-    LEADERLESS(BLOCKER, "no quorum: the members run, but elect no leader", "network-split"),
-    STOPPED(BLOCKER, "no quorum, but starting the members is enough", "quorum-lost"),
-    ROLLED_BACK(BLOCKER, "no quorum, and the members lack writes that the cluster had", "quorum-lost"),
-    NO_QUORUM(BLOCKER, "no quorum: too few members answer", "quorum-lost"),
-    QUORUM_LOST(BLOCKER, "quorum lost: too few members are left", "quorum-lost"),
-    ALL_DAMAGED(BLOCKER, "no member can start, but data can be saved from their files", "all-damaged"),
-    DATA_LOST(BLOCKER, "data lost: no member that can be reached has any", "all-lost"),
-    OLDER_DATA(BLOCKER, "data lost: the cluster serves, but lacks writes that it had", "started-empty"),
-    SPLIT(BLOCKER, "split: the members belong to different clusters", "two-clusters"),
-    RECOVERING(WARNING, "a recovery is not complete", ""),
-    NOT_CREATED(BLOCKER, "not created yet", ""),
-    NOT_ADOPTED(BLOCKER, "its hosts have data, but it was neither built nor adopted here", ""),
-    UNREADABLE(BLOCKER, "unknown: the data of a member cannot be read", ""),
-    UNANSWERED(BLOCKER, "unknown: its members run, but none answers", "network-split"),
-    UNKNOWN(BLOCKER, "unknown: nothing answers", "all-lost");
+    HEALTHY("healthy", NOTE, "healthy", "", "", Outage.NONE, null),
+    DEGRADED(
+            "degraded",
+            WARNING,
+            "degraded: the cluster serves, but not every member does",
+            "member-stopped",
+            "",
+            Outage.NONE,
+            Subject.HOST_FILES),
+    DAMAGED_MEMBER(
+            "damaged-member",
+            WARNING,
+            "a member has damaged data",
+            "corrupt-member",
+            "",
+            Outage.NONE,
+            Subject.HOST_FILES),
+    PARTLY_HIDDEN(
+            "partly-hidden",
+            NOTE,
+            "unknown: the cluster serves, but not every member can be seen from here",
+            "",
+            "PARTLY-SEEN",
+            Outage.NONE,
+            null),
+    SERVES_ON_FULL_DISK(
+            "serves-on-full-disk",
+            BLOCKER,
+            "the cluster serves, but the disk of a member is full",
+            "disk-full",
+            "DISK-FULL",
+            Outage.NONE,
+            Subject.FREE_SPACE),
+    WRITES_HANG(
+            "writes-hang",
+            BLOCKER,
+            "writes hang: the leader answers reads, but completes no write",
+            "writes-hang",
+            "WRITES-HANG",
+            Outage.NO_WRITES,
+            null),
+    NO_SPACE("no-space", BLOCKER, "out of space: writes are refused", "no-space", "", Outage.NONE, null),
+    DISK_FULL("disk-full", BLOCKER, "no quorum: the disk of a member is full", "disk-full", "", Outage.NO_QUORUM, null),
+    CORRUPT(
+            "corrupt",
+            BLOCKER,
+            "a member has damaged data",
+            "corrupt-member",
+            "CORRUPT",
+            Outage.NONE,
+            Subject.DATA_HASHES),
+    LOCKED_OUT("locked-out", WARNING, "etcd refuses this user", "locked-out", "", Outage.NONE, null),
+    CERTIFICATES_EXPIRED(
+            "certificates-expired",
+            BLOCKER,
+            "certificates have expired",
+            "certificates-expired",
+            "",
+            Outage.NONE,
+            Subject.HOST_FILES),
+    CERTIFICATES_REJECTED(
+            "certificates-rejected",
+            BLOCKER,
+            "certificates and trusted CAs do not match",
+            "ca-rotated",
+            "",
+            Outage.NONE,
+            Subject.HOST_FILES),
+    NETWORK_SPLIT(
+            "network-split",
+            BLOCKER,
+            "network split: the majority serves, the others are cut off",
+            "network-split",
+            "",
+            Outage.NONE,
+            null),
+    MIXED_VERSIONS(
+            "mixed-versions",
+            WARNING,
+            "members run different versions: an upgrade or downgrade is unfinished",
+            "upgrade-stopped",
+            "MIXED-VERSIONS",
+            Outage.NONE,
+            null),
+    SLOW_DISK(
+            "slow-disk",
+            WARNING,
+            "the disk of the leader is slow",
+            "slow-disk",
+            "SLOW-DISK",
+            Outage.NONE,
+            Subject.DISK_SPEED),
+    MISCONFIGURED(
+            "misconfigured",
+            BLOCKER,
+            "no quorum: members cannot start with their configuration",
+            "wrong-configuration",
+            "",
+            Outage.NO_QUORUM,
+            null),
+    MOVED(
+            "moved",
+            BLOCKER,
+            "no quorum: too many members have new addresses",
+            "addresses-changed",
+            "",
+            Outage.NO_QUORUM,
+            null),
+    LEADERLESS(
+            "leaderless",
+            BLOCKER,
+            "no quorum: the members run, but elect no leader",
+            "network-split",
+            "",
+            Outage.NO_QUORUM,
+            null),
+    STOPPED(
+            "stopped",
+            BLOCKER,
+            "no quorum, but starting the members is enough",
+            "quorum-lost",
+            "",
+            Outage.NO_QUORUM,
+            null),
+    ROLLED_BACK(
+            "rolled-back",
+            BLOCKER,
+            "no quorum, and the members lack writes that the cluster had",
+            "quorum-lost",
+            "",
+            Outage.NO_QUORUM,
+            null),
+    NO_QUORUM("no-quorum", BLOCKER, "no quorum: too few members answer", "quorum-lost", "", Outage.NO_QUORUM, null),
+    QUORUM_LOST(
+            "quorum-lost",
+            BLOCKER,
+            "quorum lost: too few members are left",
+            "quorum-lost",
+            "",
+            Outage.NO_QUORUM,
+            Subject.HOST_FILES),
+    ALL_DAMAGED(
+            "all-damaged",
+            BLOCKER,
+            "no member can start, but data can be saved from their files",
+            "all-damaged",
+            "",
+            Outage.NO_QUORUM,
+            null),
+    DATA_LOST(
+            "data-lost",
+            BLOCKER,
+            "data lost: no member that can be reached has any",
+            "all-lost",
+            "",
+            Outage.NO_QUORUM,
+            Subject.HOST_FILES),
+    OLDER_DATA(
+            "older-data",
+            BLOCKER,
+            "data lost: the cluster serves, but lacks writes that it had",
+            "started-empty",
+            "DATA-LOST",
+            Outage.LOST_WRITES,
+            Subject.HOST_FILES),
+    SPLIT(
+            "split",
+            BLOCKER,
+            "split: the members belong to different clusters",
+            "two-clusters",
+            "SPLIT",
+            Outage.TWO_CLUSTERS,
+            Subject.HOST_FILES),
+    RECOVERING("recovering", WARNING, "a recovery is not complete", "", "", Outage.NONE, null),
+    NOT_CREATED("not-created", BLOCKER, "not created yet", "", "", Outage.NO_QUORUM, null),
+    NOT_ADOPTED(
+            "not-adopted",
+            BLOCKER,
+            "its hosts have data, but it was neither built nor adopted here",
+            "",
+            "",
+            Outage.NO_QUORUM,
+            null),
+    UNREADABLE("unreadable", BLOCKER, "unknown: the data of a member cannot be read", "", "", Outage.NO_QUORUM, null),
+    UNANSWERED(
+            "unanswered",
+            BLOCKER,
+            "unknown: its members run, but none answers",
+            "network-split",
+            "",
+            Outage.NO_QUORUM,
+            null),
+    UNKNOWN("unknown", BLOCKER, "unknown: nothing answers", "all-lost", "", Outage.NO_ANSWER, null),
+    ALMOST_FULL(
+            "almost-full",
+            BLOCKER,
+            "the cluster serves, but a database has almost reached its quota",
+            "no-space",
+            "ALMOST-FULL",
+            Outage.NONE,
+            null),
+    CLOCK_WRONG(
+            "clock-wrong",
+            BLOCKER,
+            "the cluster serves, but the clock of a member is wrong",
+            "",
+            "CLOCK-WRONG",
+            Outage.NONE,
+            Subject.CLOCK),
+    UNVERIFIED(
+            "unverified",
+            WARNING,
+            "unknown: the cluster serves, but a check could not be completed",
+            "",
+            "",
+            Outage.NONE,
+            null);
 
+    private final String id;
     private final Severity severity;
     private final String text;
     private final String runbook;
+    private final String promptWord;
+    private final Outage outage;
+    private final @Nullable Subject rememberedUntil;
 
-    ClusterCondition(Severity severity, String text, String runbook) {
+    private ClusterCondition(
+            String id,
+            Severity severity,
+            String text,
+            String runbook,
+            String promptWord,
+            Outage outage,
+            @Nullable Subject rememberedUntil) {
+        this.id = id;
         this.severity = severity;
         this.text = text;
         this.runbook = runbook;
+        this.promptWord = promptWord;
+        this.outage = outage;
+        this.rememberedUntil = rememberedUntil;
+    }
+
+    /** The stable and unique name, for monitoring. */
+    public String id() {
+        return id;
+    }
+
+    /** The value of {@code condition} in JSON. It is the same for damaged data whether or not the member serves. */
+    public String word() {
+        return this == DAMAGED_MEMBER ? CORRUPT.id : id;
     }
 
     /** The least severity of a {@link Diagnosis} with this condition. */
-    Severity severity() {
+    public Severity severity() {
         return severity;
+    }
+
+    public String text() {
+        return text;
     }
 
     /** The name of the runbook that explains it; empty if there is none. */
@@ -62,15 +278,20 @@ public enum ClusterCondition {
         return runbook;
     }
 
-    /** For programs: {@code quorum-lost}. They know damaged data by one word, whether or not its member serves. */
-    public String word() {
-        return (this == DAMAGED_MEMBER ? CORRUPT : this)
-                .name()
-                .toLowerCase(Locale.ROOT)
-                .replace('_', '-');
+    /** What the prompt shows; empty if the votes and the alarms are enough. */
+    public String promptWord() {
+        return promptWord;
     }
 
-    public String text() {
-        return text;
+    public Outage outage() {
+        return outage;
+    }
+
+    /**
+     * The check that can show that the condition is over. Until that check succeeds, the condition is remembered for commands that
+     * cannot see it. Empty if it is not remembered.
+     */
+    public Optional<Subject> rememberedUntil() {
+        return Optional.ofNullable(rememberedUntil);
     }
 }

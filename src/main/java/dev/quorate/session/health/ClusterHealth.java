@@ -28,10 +28,10 @@ public record ClusterHealth(
     }
 
     /** A summary of {@code result}. If no endpoint answered, it has no members. */
-    public static ClusterHealth of(Optional<String> cluster, ProbeResult result) {
+    public static ClusterHealth of(Optional<String> cluster, ProbeResult result, Diagnosis diagnosis) {
         return switch (result) {
             case ProbeResult.Nothing nothing ->
-                new ClusterHealth(cluster, 0, 0, false, Optional.empty(), List.of(), Diagnosis.of(result, ""));
+                new ClusterHealth(cluster, 0, 0, false, Optional.empty(), List.of(), diagnosis);
             case ClusterState state ->
                 new ClusterHealth(
                         cluster,
@@ -44,13 +44,13 @@ public record ClusterHealth(
                                 .distinct()
                                 .map(Enum::name)
                                 .toList(),
-                        Diagnosis.of(result, ""));
+                        diagnosis);
         };
     }
 
     /** Like {@link #of}, but without a leader that does not answer: the others name a dead one until they have elected the next. */
     static ClusterHealth withAnsweringLeader(Optional<String> cluster, ClusterState state, Diagnosis diagnosis) {
-        ClusterHealth all = of(cluster, state);
+        ClusterHealth all = of(cluster, state, diagnosis);
         Optional<String> leader =
                 state.leader().filter(member -> member.status().isPresent()).map(MemberState::name);
         return new ClusterHealth(cluster, all.healthy, all.total, all.quorum, leader, all.alarms, diagnosis);

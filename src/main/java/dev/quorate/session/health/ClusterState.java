@@ -135,6 +135,12 @@ public record ClusterState(
                 .or(this::leaderByHearsay);
     }
 
+    /** The revision of the leader; empty if it does not answer. */
+    public Optional<Long> leaderRevision() {
+        return leader().flatMap(MemberState::status)
+                .map(status -> status.header().revision());
+    }
+
     private static long term(MemberState state) {
         return state.status().map(EndpointStatus::raftTerm).orElse(0L);
     }

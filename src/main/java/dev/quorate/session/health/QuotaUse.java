@@ -32,10 +32,6 @@ public record QuotaUse(String member, long size, long quota) {
                 .flatMap(status -> quota.map(bytes -> new QuotaUse(member.name(), status.dbSize(), bytes)));
     }
 
-    public static Advice makeRoom(String flags) {
-        return new Advice("space recover" + flags, "compacts and defragments; history is lost, no current key is");
-    }
-
     /** Empty while there is enough room. */
     public Optional<Severity> severity() {
         if (size > FULL * quota) {
@@ -51,14 +47,5 @@ public record QuotaUse(String member, long size, long quota) {
     public String text() {
         return "its database is %d %% full: %s of %s"
                 .formatted(100 * size / quota, ByteSize.text(size), ByteSize.text(quota));
-    }
-
-    /** {@code found}, with the fullest database as a risk if it is nearly full. */
-    public static Diagnosis addTo(Diagnosis found, ClusterState state, Map<Endpoint, Long> quotas, String flags) {
-        return fullest(state, quotas)
-                .filter(_ -> state.quorum())
-                .flatMap(use -> use.severity()
-                        .map(severity -> found.withRisk(severity, use.member + ": " + use.text(), makeRoom(flags))))
-                .orElse(found);
     }
 }

@@ -5,8 +5,7 @@
  * all members at once and reports what it knows when its time is up. The status command, the guards and the prompt use
  * it.
  *
- * <p>{@link dev.quorate.session.health.Diagnosis} judges the result for all that show it. {@code status} and the prompt add this
- * machine's records, {@code recover} adds the hosts, and {@code doctor} takes the diagnosis of {@code recover}.
+ * <p>{@link dev.quorate.session.health.Diagnosis} is what the rules in {@code dev.quorate.change.diagnosis} make of the result.
  */
 @NullMarked
 package dev.quorate.session.health;

@@ -24,7 +24,7 @@ public final class FakeFacts implements ClusterFacts {
                 healthy > 1,
                 Optional.of("etcd1"),
                 alarms,
-                Diagnosis.of(ClusterCondition.HEALTHY, ""));
+                Diagnosis.of(ClusterCondition.HEALTHY));
     }
 
     @Override

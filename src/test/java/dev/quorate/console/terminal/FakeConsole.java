@@ -195,7 +195,7 @@ final class FakeConsole {
                 true,
                 Optional.of(leader),
                 alarm == null ? List.of() : List.of(alarm),
-                Diagnosis.of(ClusterCondition.DEGRADED, "")));
+                Diagnosis.of(ClusterCondition.DEGRADED)));
     }
 
     /** A command for each kind of names, all of which somebody chose who means no good. */

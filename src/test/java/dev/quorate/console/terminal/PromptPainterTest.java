@@ -164,7 +164,7 @@ class PromptPainterTest {
     @CsvSource({"SPLIT, SPLIT", "OLDER_DATA, DATA-LOST", "CORRUPT, CORRUPT", "MIXED_VERSIONS, MIXED-VERSIONS"})
     void namesAConditionThatTheVotesDoNotShow(ClusterCondition condition, String word) {
         var health = new ClusterHealth(
-                Optional.empty(), 3, 3, true, Optional.of("etcd1"), List.of(), Diagnosis.of(condition, ""));
+                Optional.empty(), 3, 3, true, Optional.of("etcd1"), List.of(), Diagnosis.of(condition));
 
         assertThat(prompt("prod", health)).isEqualTo("prod ●3/3 L=etcd1 " + word + " › ");
     }
@@ -183,7 +183,7 @@ class PromptPainterTest {
                 quorum,
                 Optional.ofNullable(leader),
                 List.of(alarms),
-                Diagnosis.of(condition, ""));
+                Diagnosis.of(condition));
     }
 
     private static Session session(String cluster) {

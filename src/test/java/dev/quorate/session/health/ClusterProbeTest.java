@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.KeptClients;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.diagnosis.DiagnosisRules;
 import dev.quorate.session.Reply;
 import dev.quorate.testing.FakeCluster;
 import java.time.Duration;
@@ -43,7 +44,7 @@ class ClusterProbeTest {
         FakeCluster cluster =
                 three("http://a:2379").answering("http://a:2379", 1, 2, 90).answering("http://c:2379", 3, 2, 90);
 
-        Diagnosis any = Diagnosis.of(ClusterCondition.DEGRADED, "");
+        Diagnosis any = Diagnosis.of(ClusterCondition.DEGRADED);
 
         assertThat(ClusterHealth.withAnsweringLeader(Optional.empty(), look(cluster), any)
                         .leader())
@@ -77,7 +78,7 @@ class ClusterProbeTest {
 
         ProbeResult found = ClusterProbe.afterElection(cluster, ProbeTimeouts.of(SOON), heartbeat);
 
-        assertThat(Diagnosis.of(found, "").condition()).isEqualTo(ClusterCondition.HEALTHY);
+        assertThat(DiagnosisRules.diagnose(found).condition()).isEqualTo(ClusterCondition.HEALTHY);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.diagnosis.DiagnosisRules;
 import dev.quorate.session.Connections;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Session;
@@ -37,7 +38,7 @@ class HealthProbeIT {
                 Connections connections = new Connections(sessions(etcd), new GrpcClients())) {
             SizeLog sizes = new SizeLog(new QuorateHome(home), Clock.systemUTC());
             HealthProbe probe =
-                    new HealthProbe(sessions(etcd), connections, sizes, (result, _) -> Diagnosis.of(result, ""));
+                    new HealthProbe(sessions(etcd), connections, sizes, (result, _) -> DiagnosisRules.diagnose(result));
             // The first look also loads what it is made of, which may take more time than it gives members.
             assertThat(PATIENCE.until(() -> probe.look()
                             .filter(seen -> seen instanceof ClusterHealth health && health.healthy() == 3)

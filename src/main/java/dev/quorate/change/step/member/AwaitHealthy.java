@@ -6,7 +6,9 @@ import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.node.LogReason;
 import dev.quorate.change.node.Node;
@@ -105,7 +107,11 @@ public record AwaitHealthy(
         for (int index = 0; index < nodes.size(); index++) {
             if (states.get(index) == State.STOPPED || states.get(index) == State.DEAD) {
                 Node ended = nodes.get(index);
-                throw OperatorException.of(ExitCode.ERROR, ended.name() + " has ended: " + LogReason.of(ended));
+                throw new OperatorException(new Failure(
+                        ended.name() + " has ended: " + LogReason.of(ended),
+                        null,
+                        ExitCode.ERROR,
+                        Refusal.PROCESS_EXITED));
             }
         }
     }

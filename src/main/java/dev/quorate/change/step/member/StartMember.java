@@ -4,7 +4,9 @@ import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.identity.RecordCopies;
 import dev.quorate.change.node.LogReason;
 import dev.quorate.change.node.Node;
@@ -123,7 +125,8 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
     @Override
     protected StepState judge(Found found) throws InterruptedException {
         if (started && (found.state() == State.DEAD || found.state() == State.STOPPED)) {
-            throw OperatorException.of(ExitCode.ERROR, node.name() + " has ended: " + LogReason.of(node));
+            throw new OperatorException(new Failure(
+                    node.name() + " has ended: " + LogReason.of(node), null, ExitCode.ERROR, Refusal.PROCESS_EXITED));
         }
         if (found.refusal().isPresent()) {
             return found.refusal().get();

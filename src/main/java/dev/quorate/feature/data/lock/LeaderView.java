@@ -13,7 +13,7 @@ record LeaderView(RangeResponse leader, boolean hex) implements View {
 
     @Override
     public View as(Compat release) {
-        RangeResponse shown = release.since(Compat.V3_7) ? Observation.withoutCount(leader) : leader;
+        RangeResponse shown = release.since(Compat.V3_7) ? ElectionObserver.withoutCount(leader) : leader;
         return RangeView.of(shown, hex);
     }
 

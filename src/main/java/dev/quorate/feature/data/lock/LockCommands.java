@@ -101,7 +101,7 @@ public final class LockCommands implements CommandGroup {
         var queue = new Queue(line.get(ELECTION));
         Optional<String> proposal = proposal(line);
         if (proposal.isEmpty()) {
-            new Observation(queue, client, leader -> line.print(new LeaderView(leader, line.hex()))).run();
+            new ElectionObserver(queue, client, leader -> line.print(new LeaderView(leader, line.hex()))).run();
             return;
         }
         try (LeaseSession session = LeaseSession.open(client.leases(), DEFAULT_TTL);

@@ -3,7 +3,7 @@ package dev.quorate.feature.observe.doctor;
 import dev.quorate.feature.observe.doctor.check.CheckOutcome;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Location;
-import dev.quorate.session.health.Advice;
+import dev.quorate.session.advice.Advice;
 import dev.quorate.session.health.Diagnosis;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,14 +5,11 @@ import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.feature.SharedServices;
-import dev.quorate.kernel.finding.Severity;
-import dev.quorate.session.ConnectionFlags;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.DiagnosedCluster;
 import dev.quorate.session.health.Diagnosis;
-import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberQuotas;
 import dev.quorate.session.health.ProbeResult;
@@ -58,10 +55,8 @@ record FirstDiagnosis(SharedServices shared, DiagnosedCluster.Source recover) {
         MemberHashes hashes =
                 MemberHashes.of(client, state.members(), timeouts().command());
         Diagnosis found = shared.diagnosis()
-                .of(state, MemberQuotas.of(client, state, timeouts().command()));
-        if (hashes.verdict() instanceof HashVerdict.Different && found.severity() != Severity.BLOCKER) {
-            found = Diagnosis.of(ClusterCondition.CORRUPT, ConnectionFlags.of(shared.sessions()));
-        }
+                .assess(state, MemberQuotas.of(client, state, timeouts().command()), hashes)
+                .diagnosis();
         return new DiagnosedCluster(found, Optional.of(state), hashes);
     }
 

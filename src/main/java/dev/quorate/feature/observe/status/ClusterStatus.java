@@ -6,7 +6,7 @@ import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.backup.ContinuousBackups;
-import dev.quorate.change.journal.EndpointDiagnosis;
+import dev.quorate.change.diagnosis.EndpointDiagnosis;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.session.Connections;
 import dev.quorate.session.EndpointQuery;

@@ -4,8 +4,8 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.backup.BackupProgress;
 import dev.quorate.kernel.output.View;
-import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberState;
@@ -95,18 +95,17 @@ record MembersReport(
     }
 
     @Override
-    public void requireQuorum() {
-        if (diagnosis.condition() == ClusterCondition.SPLIT) {
-            throw OperatorException.of(
-                    ExitCode.ERROR,
-                    "the endpoints belong to different clusters",
-                    "stop your clients, then run " + diagnosis.next());
-        }
-        if (!state.quorum()) {
-            throw OperatorException.of(ExitCode.ERROR, "the cluster has no quorum");
-        }
-        if (state.writesHang()) {
-            throw OperatorException.of(ExitCode.ERROR, "the cluster completes no write", "run " + diagnosis.next());
+    public void requireWorking() {
+        ExitCode code = diagnosis.outage().exitCode();
+        String run = "run " + diagnosis.next();
+        switch (diagnosis.outage()) {
+            case TWO_CLUSTERS ->
+                throw OperatorException.of(
+                        code, "the endpoints belong to different clusters", "stop your clients, then " + run);
+            case NO_QUORUM, NO_ANSWER -> throw OperatorException.of(code, "the cluster has no quorum");
+            case NO_WRITES -> throw OperatorException.of(code, "the cluster completes no write", run);
+            case LOST_WRITES -> throw OperatorException.of(code, "the cluster lacks writes that it had", run);
+            case NONE -> backups.continuous().forEach(BackupProgress::requireWorking);
         }
     }
 }

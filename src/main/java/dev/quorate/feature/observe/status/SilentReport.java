@@ -1,6 +1,5 @@
 package dev.quorate.feature.observe.status;
 
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.View;
@@ -27,13 +26,14 @@ record SilentReport(Optional<String> cluster, List<Reply<?>> replies, Diagnosis 
     }
 
     @Override
-    public void requireQuorum() {
+    public void requireWorking() {
         String hint = replies.stream()
                 .flatMap(reply -> reply.failure().stream())
                 .map(Failure::hint)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse("check the endpoints: context explain shows where they came from");
-        throw OperatorException.of(ExitCode.BAD_CONNECTION, "none of " + replies.size() + " endpoints answers", hint);
+        throw OperatorException.of(
+                diagnosis.outage().exitCode(), "none of " + replies.size() + " endpoints answers", hint);
     }
 }

@@ -1,18 +1,19 @@
 package dev.quorate.feature.observe.status;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.backup.BackupProgress;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.View;
-import dev.quorate.session.health.ClusterCondition;
+import dev.quorate.session.health.Cause;
 import dev.quorate.session.health.Diagnosis;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The result of {@code status}. */
 sealed interface StatusReport permits MembersReport, SilentReport {
+
+    /** {@code status} prints these on standard error. */
+    Set<Cause.Kind> PRINTED_AS_WARNINGS = Set.of(Cause.Kind.REVISION_FELL, Cause.Kind.RECOVERY_OPEN);
 
     View view();
 
@@ -25,9 +26,9 @@ sealed interface StatusReport permits MembersReport, SilentReport {
         if (!found.healthy()) {
             lines.add(found.severity().word() + ": " + found.condition().text());
         }
-        found.reasons().stream()
-                .filter(reason -> !reason.startsWith("warning: "))
-                .forEach(reason -> lines.add("  " + reason));
+        found.causes().stream()
+                .filter(cause -> !PRINTED_AS_WARNINGS.contains(cause.kind()))
+                .forEach(cause -> lines.add("  " + cause.text()));
         if (!found.next().isEmpty()) {
             lines.add("next: " + found.next());
         }
@@ -44,20 +45,6 @@ sealed interface StatusReport permits MembersReport, SilentReport {
     /** Why members do not answer or are not ready, one line each. */
     List<String> problems();
 
-    /** Fails if the cluster has no quorum. */
-    void requireQuorum();
-
-    /** Fails if the cluster has no quorum, lacks writes that it had, or a continuous backup has stopped. */
-    default void requireWorking() {
-        requireQuorum();
-        if (this instanceof MembersReport found) {
-            if (found.diagnosis().condition() == ClusterCondition.OLDER_DATA) {
-                throw OperatorException.of(
-                        ExitCode.ERROR,
-                        "the cluster lacks writes that it had",
-                        "run " + found.diagnosis().next());
-            }
-            found.backups().continuous().forEach(BackupProgress::requireWorking);
-        }
-    }
+    /** Fails if the diagnosis has found an outage, or a continuous backup has stopped. */
+    void requireWorking();
 }

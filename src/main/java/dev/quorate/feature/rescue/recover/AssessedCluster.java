@@ -3,6 +3,8 @@ package dev.quorate.feature.rescue.recover;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.change.evidence.UnknownCluster;
+import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.home.KnownCluster;
 import java.util.Optional;
 
@@ -24,4 +26,10 @@ record AssessedCluster(
         Optional<EtcdClient> client,
         Optional<Failure> obstacle,
         EtcdSettings settings,
-        Optional<UnknownCluster> unknown) {}
+        Optional<UnknownCluster> unknown) {
+
+    /** Its state directory; empty if it has no cluster file. */
+    Optional<ClusterHome> home() {
+        return unknown.isPresent() ? Optional.empty() : known.map(KnownCluster::home);
+    }
+}

@@ -1,13 +1,19 @@
 package dev.quorate.feature.rescue.recover;
 
+import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.change.evidence.ClusterEvidence;
+import dev.quorate.change.evidence.HostEvidence;
+import dev.quorate.change.evidence.MemberEvidence;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
-import dev.quorate.session.health.Advice;
+import dev.quorate.session.advice.Advice;
+import dev.quorate.session.health.Cause;
 import dev.quorate.session.health.Diagnosis;
+import dev.quorate.session.health.Observation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,13 +45,12 @@ record AssessmentView(Assessment assessment) implements View {
                         Tree.array(diagnosis().reasons().stream().map(Tree::of).toList()))
                 .put(
                         "advice",
-                        Tree.array(diagnosis().advice().stream()
-                                .map(each -> Tree.fields()
-                                        .put("command", each.command())
-                                        .put("effect", each.effect())
-                                        .put("further", each.further())
-                                        .build())
-                                .toList()))
+                        Tree.array(
+                                diagnosis().advice().stream().map(Advice::tree).toList()))
+                .put(
+                        "causes",
+                        Tree.array(
+                                diagnosis().causes().stream().map(Cause::tree).toList()))
                 .put("diagnosis", diagnosis().tree())
                 .put(
                         "members",
@@ -57,7 +62,8 @@ record AssessmentView(Assessment assessment) implements View {
     private Tree member(MemberEvidence member) {
         Tree.Builder fields = Tree.fields()
                 .put("name", member.name())
-                .put("condition", assessment.conditionOf(member).word());
+                .put("condition", assessment.conditionOf(member).word())
+                .putIfTrue("learner", !member.votes());
         member.host().ifPresent(host -> fields.put("process", process(host)).put("free_disk", host.free()));
         member.data()
                 .ifPresent(data -> fields.put("member_id", Long.toHexString(data.memberId()))
@@ -100,7 +106,7 @@ record AssessmentView(Assessment assessment) implements View {
     private List<String> row(MemberEvidence member) {
         return List.of(
                 member.name(),
-                assessment.conditionOf(member).text(),
+                assessment.conditionOf(member).text() + (member.votes() ? "" : " (learner)"),
                 member.host().map(AssessmentView::process).orElse(""),
                 revision(member),
                 member.data().map(data -> Long.toString(data.lastTerm())).orElse(""),
@@ -132,9 +138,10 @@ record AssessmentView(Assessment assessment) implements View {
         List<String> lines = new ArrayList<>();
         lines.add(evidence().cluster() + ": " + diagnosis().condition().text());
         diagnosis().reasons().forEach(reason -> lines.add("  " + reason));
+        Observation.texts(diagnosis().unchecked()).forEach(text -> lines.add("  not checked: " + text));
         String lead = "do: ";
         for (Advice advice : diagnosis().advice()) {
-            lines.add((advice.further() ? "then: " : lead) + advice.action());
+            lines.add((advice.further() ? "then: " : lead) + advice.instruction());
             if (!advice.command().isEmpty()) {
                 lines.add("    " + advice.effect());
             }

@@ -1,11 +1,13 @@
 package dev.quorate.feature.rescue.recover;
 
-import dev.quorate.change.journal.SeenDiagnosis;
+import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.change.diagnosis.DiagnosisRules;
+import dev.quorate.change.evidence.ClusterEvidence;
+import dev.quorate.change.evidence.FailedRepair;
+import dev.quorate.change.evidence.LocalRecords;
 import dev.quorate.session.audit.AuditFile;
 import dev.quorate.session.audit.Auditor;
-import dev.quorate.session.health.ClusterState;
 import java.time.Instant;
-import java.util.Optional;
 
 /** Makes the assessment that {@code recover} and {@code doctor} show, and records it for {@code status} and the prompt. */
 record Assessments(EvidenceCollector collector, AuditFile log, Auditor auditor) {
@@ -24,19 +26,19 @@ record Assessments(EvidenceCollector collector, AuditFile log, Auditor auditor) 
 
     private Assessment of(AssessedCluster cluster, boolean alwaysLogged) throws InterruptedException {
         Instant start = auditor.clock().instant();
-        Assessment found = collector.assess(cluster);
+        ClusterEvidence evidence = collector.of(cluster);
+        Assessment found = DiagnosisRules.assess(evidence);
         if (!found.diagnosis().healthy()) {
-            found = new SecondAttempt(log.last(LOG_BYTES), auditor.clock().instant()).after(found);
-        }
-        if (cluster.known().isPresent()) {
-            found = new CustodyAdvice(found, cluster.known().get().spec()).assess();
+            // The audit log is large, so it is read only if there is something to repair.
+            LocalRecords records = evidence.records();
+            found = DiagnosisRules.assess(
+                    evidence.with(records.with(FailedRepair.in(log.last(LOG_BYTES), evidence, records.now()))));
         }
         if (alwaysLogged || !found.diagnosis().healthy()) {
-            auditor.recordIfPossible(start, found.evidence().cluster(), found.event(), 0);
+            auditor.recordIfPossible(start, evidence.cluster(), found.event(), 0);
         }
-        Optional<ClusterState> state = found.evidence().state();
-        if (cluster.known().isPresent() && cluster.unknown().isEmpty() && state.isPresent()) {
-            SeenDiagnosis.keep(cluster.known().get().home(), state.get(), found.diagnosis(), start);
+        if (cluster.home().isPresent()) {
+            found.remember(cluster.home().get(), start);
         }
         return found;
     }

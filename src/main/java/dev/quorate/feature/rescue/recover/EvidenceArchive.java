@@ -6,6 +6,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.change.diagnosis.Assessment;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.hosts.ClusterHosts;
 import dev.quorate.change.hosts.ClusterHosts.Hosts;

@@ -2,26 +2,35 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
-import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.PemFiles;
-import dev.quorate.base.concurrent.Daemons;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.change.evidence.ClusterEvidence;
+import dev.quorate.change.evidence.ClusterHistory;
+import dev.quorate.change.evidence.ExpiredCertificate;
+import dev.quorate.change.evidence.HostEvidence;
+import dev.quorate.change.evidence.Inquiry;
+import dev.quorate.change.evidence.KubernetesEvidence;
+import dev.quorate.change.evidence.LocalRecords;
+import dev.quorate.change.evidence.MemberEvidence;
+import dev.quorate.change.evidence.MemberFindings;
+import dev.quorate.change.evidence.UnfinishedRecovery;
+import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.hosts.ClusterHosts;
 import dev.quorate.change.hosts.ClusterHosts.Hosts;
 import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.change.journal.SeenDiagnosis;
 import dev.quorate.change.journal.SeenRevision;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.feature.rescue.recover.HostAnswers.Answer;
-import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
+import dev.quorate.feature.rescue.recover.plan.CombinedData;
+import dev.quorate.feature.rescue.recover.plan.RecoveryProgress;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.EndpointQuery;
-import dev.quorate.session.Reply;
-import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
@@ -31,15 +40,13 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,8 +59,6 @@ final class EvidenceCollector {
 
     /** What a host gets on top of the dial timeout, because SSH needs several answers before a command runs. */
     private static final Duration LOGIN = Duration.ofMillis(400);
-
-    private static final Duration CONNECTED_BY = Duration.ofSeconds(10);
 
     /** To read all files of the log of a member that is down: as a rule five, of 64 MB each. */
     private static final Duration LONGEST = Duration.ofMinutes(5);
@@ -81,43 +86,18 @@ final class EvidenceCollector {
         this.working = working;
     }
 
-    /** What the endpoints say, together and each for itself. */
-    private record Endpoints(
-            Optional<ProbeResult> together, List<EndpointEvidence> each, ServingEvidence serving, Instant asked) {
-
-        Optional<ClusterState> state() {
-            return together.filter(ClusterState.class::isInstance).map(ClusterState.class::cast);
-        }
-
-        /** One that completes no write counts as lost: the files of its members may show why. */
-        boolean quorum() {
-            return state().filter(found -> found.quorum() && !found.writesHang())
-                    .isPresent();
-        }
-
-        Optional<Failure> silence() {
-            return together.filter(ProbeResult.Nothing.class::isInstance)
-                    .map(ProbeResult.Nothing.class::cast)
-                    .flatMap(nothing -> nothing.replies().stream()
-                            .flatMap(reply -> reply.failure().stream())
-                            .findFirst());
-        }
-    }
-
-    /** Collects the evidence and judges it. */
-    Assessment assess(AssessedCluster assessed) throws InterruptedException {
-        Assessment found = LostQuorum.afterWaiting(
-                Assessor.of(of(assessed)), assessed.settings().timeouts().command());
-        return assessed.known().isEmpty()
-                ? found
-                : new KubernetesAdvice(hosts, clock, working)
-                        .addTo(found, assessed.known().get());
-    }
+    /** What the hosts say about the whole cluster. */
+    private record OnHosts(
+            Optional<UnfinishedRecovery> recovery, ClusterHistory history, KubernetesEvidence kubernetes) {}
 
     ClusterEvidence of(AssessedCluster assessed) throws InterruptedException {
         if (assessed.known().isEmpty()) {
-            Endpoints endpoints = endpoints(assessed);
-            return evidence(assessed, endpoints, unhosted(endpoints), Optional.empty(), ClusterHistory.NONE);
+            EndpointAnswers endpoints = EndpointAnswers.of(assessed, clock);
+            return evidence(
+                    assessed,
+                    endpoints,
+                    unhosted(endpoints),
+                    new OnHosts(Optional.empty(), ClusterHistory.NONE, KubernetesEvidence.NONE));
         }
         KnownCluster cluster = assessed.known().get();
         try (Hosts open = hosts.open(cluster.spec())) {
@@ -133,7 +113,9 @@ final class EvidenceCollector {
     private ClusterEvidence ofHosts(AssessedCluster assessed, KnownCluster cluster, List<NodeLayout> layouts)
             throws InterruptedException {
         try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock))) {
-            Endpoints endpoints = assessed.unknown().isPresent() ? overSsh(layouts) : endpoints(assessed);
+            EndpointAnswers endpoints = assessed.unknown().isPresent()
+                    ? EndpointAnswers.overSsh(layouts, clock, working)
+                    : EndpointAnswers.of(assessed, clock);
             Map<String, Answer<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
             List<NodeLayout> answering = layouts.stream()
                     .filter(layout -> answer(found, layout).value().isPresent())
@@ -158,39 +140,60 @@ final class EvidenceCollector {
                                 Optional.ofNullable(findings.get(name))))
                         .toList();
                 List<MemberEvidence> all = Stream.concat(
-                                (endpoints.quorum() ? members : MemberEvidence.combined(members, cluster.home()))
-                                        .stream(),
+                                (endpoints.quorum() ? members : combined(members, cluster.home())).stream(),
                                 others(endpoints, layouts))
                         .toList();
-                return evidence(
-                        assessed,
-                        endpoints,
-                        all,
-                        UnfinishedRecovery.of(cluster, answering, clock),
-                        ClusterHistory.of(assessed, layouts, answering));
+                return evidence(assessed, endpoints, all, onHosts(assessed, layouts, answering));
             }
         }
     }
 
+    /** Each of {@code members} with the database on which its log keeps most. */
+    private static List<MemberEvidence> combined(List<MemberEvidence> members, ClusterHome home)
+            throws InterruptedException {
+        Map<String, DataDirectory> all = new HashMap<>();
+        members.forEach(member -> member.data().ifPresent(data -> all.put(member.name(), data)));
+        var combined = new CombinedData(all, CombinedData.snapshotsOf(home));
+        List<MemberEvidence> best = new ArrayList<>();
+        for (MemberEvidence member : members) {
+            best.add(
+                    member.data().isEmpty()
+                            ? member
+                            : member.with(combined.bestFor(member.data().get())));
+        }
+        return best;
+    }
+
+    private OnHosts onHosts(AssessedCluster assessed, List<NodeLayout> layouts, List<NodeLayout> answering)
+            throws InterruptedException {
+        KnownCluster cluster = assessed.known().orElseThrow();
+        return new OnHosts(
+                RecoveryProgress.unfinished(cluster, answering, clock),
+                ClusterHistory.of(cluster, assessed.unknown().isEmpty(), layouts, answering),
+                new KubernetesProbe(clock, working).of(cluster.spec(), answering));
+    }
+
     /** A host that accepts connections is slow, not gone, and its member must not be given up. */
     private static Map<String, Answer<HostEvidence>> await(
-            HostAnswers<HostEvidence> asked, AssessedCluster assessed, Endpoints endpoints, List<NodeLayout> layouts)
+            HostAnswers<HostEvidence> asked,
+            AssessedCluster assessed,
+            EndpointAnswers endpoints,
+            List<NodeLayout> layouts)
             throws InterruptedException {
         if (!endpoints.quorum()
                 || assessed.client().isEmpty()
                 || !layouts.getFirst().spec().service().onHosts()) {
-            return asked.within(CONNECTED_BY);
+            return asked.within(HostAnswers.CONNECTED_BY);
         }
         Map<String, Answer<HostEvidence>> found =
                 asked.within(assessed.settings().timeouts().dial().plus(LOGIN));
         List<Endpoint> late = layouts.stream()
-                .filter(layout -> !serves(endpoints, layout)
-                        && answer(found, layout).value().isEmpty())
+                .filter(layout -> answer(found, layout).value().isEmpty())
                 .map(EvidenceCollector::sshPort)
                 .toList();
         boolean slow = EndpointQuery.ask(late, LOGIN, assessed.client().orElseThrow()::listens).stream()
                 .anyMatch(reply -> reply.value().orElse(false));
-        return slow ? asked.within(CONNECTED_BY) : found;
+        return slow ? asked.within(HostAnswers.CONNECTED_BY) : found;
     }
 
     private static Endpoint sshPort(NodeLayout layout) {
@@ -200,7 +203,10 @@ final class EvidenceCollector {
     }
 
     private static MemberEvidence member(
-            String name, Endpoints endpoints, Answer<HostEvidence> host, Optional<Answer<MemberFindings>> findings) {
+            String name,
+            EndpointAnswers endpoints,
+            Answer<HostEvidence> host,
+            Optional<Answer<MemberFindings>> findings) {
         Optional<MemberState> state = state(endpoints, name);
         return new MemberEvidence(
                 name,
@@ -215,7 +221,7 @@ final class EvidenceCollector {
      * The members of the cluster that its file does not have. One that has never started has no name, so it may be a member of the
      * file that is about to join.
      */
-    private static Stream<MemberEvidence> others(Endpoints endpoints, List<NodeLayout> layouts) {
+    private static Stream<MemberEvidence> others(EndpointAnswers endpoints, List<NodeLayout> layouts) {
         Set<String> names =
                 layouts.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
         boolean allListed =
@@ -228,16 +234,15 @@ final class EvidenceCollector {
                                 .isPresent());
     }
 
-    private static List<MemberEvidence> unhosted(Endpoints endpoints) {
+    private static List<MemberEvidence> unhosted(EndpointAnswers endpoints) {
         return endpoints.state().stream()
                 .flatMap(state -> state.members().stream())
-                .map(state -> new MemberEvidence(
-                        state.name(), Optional.of(state), true, Optional.empty(), "", Optional.empty()))
+                .map(MemberEvidence::withoutHost)
                 .toList();
     }
 
-    /** See {@link LoneStart}. */
-    private static boolean mayBeAlone(Endpoints endpoints, NodeLayout layout) {
+    /** A pod that has lost its data can begin again as a cluster of one. */
+    private static boolean mayBeAlone(EndpointAnswers endpoints, NodeLayout layout) {
         return layout.node().isPod()
                 && layout.spec().members().size() > 1
                 && endpoints
@@ -246,20 +251,20 @@ final class EvidenceCollector {
                         .isPresent();
     }
 
-    private static boolean serves(Endpoints endpoints, NodeLayout layout) {
+    private static boolean serves(EndpointAnswers endpoints, NodeLayout layout) {
         return state(endpoints, layout.member().name())
                 .filter(MemberState::healthy)
                 .isPresent();
     }
 
-    private static Optional<MemberState> state(Endpoints endpoints, String name) {
+    private static Optional<MemberState> state(EndpointAnswers endpoints, String name) {
         return endpoints.state().stream()
                 .flatMap(state -> state.members().stream())
                 .filter(member -> member.member().name().equals(name))
                 .findFirst();
     }
 
-    private static Optional<Long> clusterId(Endpoints endpoints, List<MemberEvidence> members) {
+    private static Optional<Long> clusterId(EndpointAnswers endpoints, List<MemberEvidence> members) {
         return endpoints
                 .state()
                 .map(ClusterState::clusterId)
@@ -271,11 +276,8 @@ final class EvidenceCollector {
     }
 
     private ClusterEvidence evidence(
-            AssessedCluster assessed,
-            Endpoints endpoints,
-            List<MemberEvidence> members,
-            Optional<UnfinishedRecovery> recovery,
-            ClusterHistory history) {
+            AssessedCluster assessed, EndpointAnswers endpoints, List<MemberEvidence> members, OnHosts found) {
+        ClusterHistory history = found.history();
         Optional<Long> clusterId = clusterId(endpoints, members);
         Optional<RevisionRecord> highest = assessed.known()
                 .filter(_ -> !endpoints.quorum())
@@ -297,18 +299,39 @@ final class EvidenceCollector {
                 endpoints.each(),
                 members,
                 assessed.client().isPresent() ? ownExpired(assessed.settings().tls()) : List.of(),
-                clusterId.flatMap(id -> sizes.of(id).stream().reduce((_, later) -> later)),
+                clusterId.map(sizes::of).orElse(List.of()),
                 highest,
-                assessed.known()
-                        .filter(_ -> !endpoints.quorum()
-                                || members.stream().anyMatch(LoneStart::isAlone)
-                                || highest.filter(earlier -> OlderData.hasFallen(endpoints.state(), earlier))
-                                        .isPresent())
-                        .flatMap(known -> snapshots.apply(known.spec().name())),
+                snapshot(assessed, endpoints, members, highest),
                 history,
                 endpoints.serving(),
                 assessed.unknown(),
-                recovery);
+                found.recovery(),
+                found.kubernetes(),
+                records(assessed, endpoints),
+                new Inquiry(true, assessed.settings().timeouts().command()));
+    }
+
+    /** Searching verifies whole snapshots, so it is done only if data may be lost. */
+    private Optional<LastSnapshot> snapshot(
+            AssessedCluster assessed,
+            EndpointAnswers endpoints,
+            List<MemberEvidence> members,
+            Optional<RevisionRecord> highest) {
+        boolean needed = !endpoints.quorum()
+                || members.stream().anyMatch(member -> member.custody().alone())
+                || highest.filter(earlier -> ClusterEvidence.hasFallen(endpoints.state(), earlier))
+                        .isPresent();
+        return needed
+                ? assessed.known().flatMap(known -> snapshots.apply(known.spec().name()))
+                : Optional.empty();
+    }
+
+    private LocalRecords records(AssessedCluster assessed, EndpointAnswers endpoints) {
+        Instant now = clock.instant();
+        List<SeenDiagnosis> remembered = assessed.home()
+                .flatMap(home -> endpoints.state().map(state -> SeenDiagnosis.of(home, state, now)))
+                .orElse(List.of());
+        return new LocalRecords(now, remembered, List.of(), false, false);
     }
 
     private Optional<RevisionRecord> highest(
@@ -323,54 +346,6 @@ final class EvidenceCollector {
                 .flatMap(home -> RevisionRecord.of(home)
                         .map(record -> leader.flatMap(header -> new SeenRevision(home).above(header, asked))
                                 .orElseGet(() -> record.highest(sizes.of(state.clusterId()), asked))));
-    }
-
-    private Endpoints overSsh(List<NodeLayout> layouts) throws InterruptedException {
-        Instant start = clock.instant();
-        Map<String, EndpointStatus> statuses = new HashMap<>();
-        try (var asked = HostAnswers.ask(layouts, working, StatusOverSsh::of)) {
-            asked.within(CONNECTED_BY)
-                    .forEach((name, answer) ->
-                            answer.value().flatMap(status -> status).ifPresent(status -> statuses.put(name, status)));
-        }
-        return new Endpoints(
-                StatusOverSsh.together(layouts, statuses),
-                StatusOverSsh.each(layouts, statuses),
-                ServingEvidence.NONE,
-                start);
-    }
-
-    private Endpoints endpoints(AssessedCluster assessed) throws InterruptedException {
-        Instant start = clock.instant();
-        if (assessed.client().isEmpty()) {
-            return new Endpoints(Optional.empty(), List.of(), ServingEvidence.NONE, start);
-        }
-        EtcdClient client = assessed.client().get();
-        EtcdSettings.Timeouts timeouts = assessed.settings().timeouts();
-        ExecutorService thread = Daemons.perTask("endpoints");
-        try {
-            Future<List<EndpointEvidence>> each = thread.submit(() -> each(client, timeouts));
-            ProbeResult together = ClusterProbe.forDiagnosis(client, timeouts);
-            ServingEvidence serving = together instanceof ClusterState state && state.quorum()
-                    ? ServingEvidence.of(client, assessed.settings(), state)
-                    : ServingEvidence.NONE;
-            return new Endpoints(Optional.of(together), each.get(), serving, start);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
-        } finally {
-            thread.shutdownNow();
-        }
-    }
-
-    /** Endpoints that are slow but accept connections are asked again, because one of them may be another cluster's. */
-    private List<EndpointEvidence> each(EtcdClient client, EtcdSettings.Timeouts timeouts) throws InterruptedException {
-        Function<Endpoint, EndpointEvidence> call = endpoint -> EndpointEvidence.of(client, endpoint, clock.instant());
-        List<Reply<EndpointEvidence>> replies = EndpointQuery.ask(client.endpoints(), timeouts.dial(), call);
-        List<Endpoint> slow = EndpointQuery.slowButListening(client, replies);
-        List<Reply<EndpointEvidence>> later = EndpointQuery.ask(slow, timeouts.command(), call);
-        return Stream.concat(replies.stream(), later.stream())
-                .flatMap(reply -> reply.value().stream())
-                .toList();
     }
 
     private List<ExpiredCertificate> ownExpired(EtcdSettings.Tls tls) {

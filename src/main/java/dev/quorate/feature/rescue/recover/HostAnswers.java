@@ -28,6 +28,9 @@ import java.util.concurrent.TimeoutException;
 record HostAnswers<T>(ExecutorService threads, Map<String, Future<T>> answers, Instant begun, Clock clock)
         implements AutoCloseable {
 
+    /** How long an SSH connection may take. */
+    static final Duration CONNECTED_BY = Duration.ofSeconds(10);
+
     private static final long MILLISECONDS_BETWEEN_LOOKS = 20;
 
     /** What a host answered, or else why it did not. */

@@ -2,6 +2,8 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.change.evidence.UnknownCluster;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;

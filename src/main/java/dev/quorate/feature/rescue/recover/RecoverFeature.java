@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover;
 
+import dev.quorate.change.diagnosis.Assessment;
 import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;

@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.evidence.EndpointEvidence;
 import dev.quorate.change.node.JoiningMember;
 import dev.quorate.change.node.MemberPrograms;
 import dev.quorate.change.node.NodeLayout;
@@ -106,6 +107,8 @@ final class StatusOverSsh {
                             status.header().clusterId(),
                             name,
                             Set.of(status.leader()),
+                            Set.of(),
+                            status.learner(),
                             status.leader(),
                             status.header().revision()));
             each.add(new EndpointEvidence(endpoint(layout), identity, List.of()));

@@ -11,6 +11,7 @@ import dev.quorate.kernel.output.Visible;
 import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditEvent.Kind;
+import dev.quorate.session.audit.AuditNote;
 import dev.quorate.session.audit.AuditView;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -51,7 +52,9 @@ record TimelineView(String cluster, List<AuditEntry> entries) implements View {
             AuditEvent event = entry.event();
             String indent = event.plan().isEmpty() || event.kind() == Kind.PLAN ? "" : "  ";
             out.line(indent + "- " + AuditView.time(entry) + " " + sentence(entry, completed));
-            event.notes().forEach(note -> out.line(indent + "  - " + Markdown.text(note)));
+            event.notes().stream()
+                    .filter(note -> !AuditNote.STATE.labels(note) && !AuditNote.CAUSE.labels(note))
+                    .forEach(note -> out.line(indent + "  - " + Markdown.text(note)));
         }
     }
 

@@ -4,8 +4,8 @@
  *
  * <p>{@link dev.quorate.feature.rescue.recover.EvidenceCollector} asks all endpoints and all hosts at the same time, and then looks closer at
  * the members that do not serve: their data directory, why they ended, their configuration and their certificates.
- * {@link dev.quorate.feature.rescue.recover.Assessor} judges the {@link dev.quorate.feature.rescue.recover.ClusterEvidence}, which is plain data, so its tests
- * need no cluster. Either source is enough: endpoints without a cluster file, or hosts none of whose members runs.
+ * {@link dev.quorate.change.diagnosis.DiagnosisRules} judges that evidence. Either source is enough: endpoints without a cluster
+ * file, or hosts none of whose members runs.
  */
 @NullMarked
 package dev.quorate.feature.rescue.recover;

@@ -368,7 +368,7 @@ class DoctorTest {
     }
 
     private List<Finding> examined(Optional<Boolean> decides) {
-        return DoctorReport.of(Diagnosis.of(ClusterCondition.HEALTHY, ""), outcomes(decides), Set.of()).shown().stream()
+        return DoctorReport.of(Diagnosis.of(ClusterCondition.HEALTHY), outcomes(decides), Set.of()).shown().stream()
                 .map(DoctorReport.Entry::finding)
                 .toList();
     }

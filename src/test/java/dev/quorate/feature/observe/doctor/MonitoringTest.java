@@ -210,7 +210,7 @@ class MonitoringTest {
     }
 
     private static DoctorView view(String name, List<CheckOutcome> outcomes, String... muted) {
-        DoctorReport report = DoctorReport.of(Diagnosis.of(ClusterCondition.HEALTHY, ""), outcomes, Set.of(muted));
+        DoctorReport report = DoctorReport.of(Diagnosis.of(ClusterCondition.HEALTHY), outcomes, Set.of(muted));
         return new DoctorView(report, new DoctorMetrics(name, unreachable(), report));
     }
 

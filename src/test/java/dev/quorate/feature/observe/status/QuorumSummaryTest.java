@@ -2,10 +2,10 @@ package dev.quorate.feature.observe.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.change.diagnosis.DiagnosisRules;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.Diagnosis;
 import dev.quorate.testing.FakeCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -97,8 +97,8 @@ class QuorumSummaryTest {
 
     private static void check(ClusterState state, String summary, ClusterCondition condition, String next) {
         assertThat(QuorumSummary.of(state)).isEqualTo(summary);
-        assertThat(Diagnosis.of(state, "").condition()).isEqualTo(condition);
-        assertThat(Diagnosis.of(state, "").next()).isEqualTo(next);
+        assertThat(DiagnosisRules.diagnose(state).condition()).isEqualTo(condition);
+        assertThat(DiagnosisRules.diagnose(state).next()).isEqualTo(next);
     }
 
     private static FakeCluster cluster(int members) {

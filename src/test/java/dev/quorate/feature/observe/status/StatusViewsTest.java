@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
 import dev.quorate.adapter.etcd.EndpointStatus.Storage;
+import dev.quorate.change.diagnosis.DiagnosisRules;
+import dev.quorate.change.evidence.ClusterEvidence;
+import dev.quorate.change.evidence.LocalRecords;
+import dev.quorate.change.evidence.MassDeletion;
+import dev.quorate.change.evidence.ServingEvidence;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.Diagnosis;
+import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
-import dev.quorate.session.health.QuotaUse;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.ViewGolden;
 import java.time.Duration;
@@ -96,7 +100,7 @@ class StatusViewsTest {
                                 Map.of(),
                                 uptimes,
                                 KnownBackups.NONE,
-                                Diagnosis.of(state, ""))
+                                DiagnosisRules.diagnose(state))
                         .recentStarts())
                 .contains("started: etcd3 12 min ago; etcd1 just now");
     }
@@ -119,7 +123,7 @@ class StatusViewsTest {
             throws InterruptedException {
         StatusReport report = switch (ClusterProbe.look(cluster, Duration.ofSeconds(2))) {
             case ProbeResult.Nothing nothing ->
-                new SilentReport(Optional.of("prod"), nothing.replies(), Diagnosis.of(nothing, ""));
+                new SilentReport(Optional.of("prod"), nothing.replies(), DiagnosisRules.diagnose(nothing));
             case ClusterState state ->
                 new MembersReport(
                         Optional.of("prod"),
@@ -129,7 +133,18 @@ class StatusViewsTest {
                         unready,
                         Map.of(),
                         KnownBackups.NONE,
-                        QuotaUse.addTo(Diagnosis.of(state, ""), state, quotas, ""));
+                        DiagnosisRules.assess(ClusterEvidence.ofEndpoints(
+                                        state,
+                                        "",
+                                        new ServingEvidence(
+                                                Optional.empty(),
+                                                MemberHashes.NONE,
+                                                Map.of(),
+                                                MassDeletion.Search.NONE,
+                                                quotas),
+                                        Optional.empty(),
+                                        LocalRecords.NONE))
+                                .diagnosis());
         };
         ViewGolden.of(StatusViewsTest.class).check(name, report.view());
     }

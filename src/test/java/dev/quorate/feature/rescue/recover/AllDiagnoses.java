@@ -8,11 +8,12 @@ import dev.quorate.Program;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.ssh.SshQuestions;
 import dev.quorate.base.time.WorkingClock;
+import dev.quorate.change.diagnosis.DiagnosisRules;
 import dev.quorate.feature.SharedServices;
-import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterHealth;
 import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.HealthProbe;
+import dev.quorate.session.health.ProbeResult;
 import dev.quorate.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,7 +92,7 @@ record AllDiagnoses(Path home) {
             Waits.await("the prompt").untilAsserted(() -> {
                 Diagnosis shown = probe.look().orElseThrow() instanceof ClusterHealth health
                         ? health.diagnosis()
-                        : Diagnosis.of(ClusterCondition.UNKNOWN, "");
+                        : DiagnosisRules.diagnose(new ProbeResult.Nothing(List.of()));
                 assertThat(new Answer(shown.condition().word(), shown.severityWord(), shown.next()))
                         .isEqualTo(status);
             });

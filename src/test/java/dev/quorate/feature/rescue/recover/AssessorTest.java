@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.change.evidence.ExpiredCertificate;
 import dev.quorate.change.journal.LastSnapshot;
-import dev.quorate.session.health.Advice;
+import dev.quorate.session.advice.Advice;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.SizeLog;
 import dev.quorate.testing.ViewGolden;
@@ -25,7 +27,7 @@ class AssessorTest {
                 new BrokenCluster().serving().serving().serving().assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.HEALTHY);
-        assertThat(assessment.advice()).isEmpty();
+        assertThat(assessment.diagnosis().advice()).isEmpty();
         ViewGolden.of(AssessorTest.class).check("healthy", new AssessmentView(assessment));
     }
 
@@ -133,7 +135,7 @@ class AssessorTest {
                 .assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.QUORUM_LOST);
-        assertThat(assessment.advice().getFirst().effect()).contains("continues from etcd1");
+        assertThat(assessment.diagnosis().advice().get(1).effect()).contains("continues from etcd1");
     }
 
     @Test
@@ -161,7 +163,8 @@ class AssessorTest {
                 new BrokenCluster().withFullDisk().withFullDisk().serving().assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.DISK_FULL);
-        assertThat(assessment.advice().getFirst().effect()).contains("make room on the hosts of etcd1, etcd2");
+        assertThat(assessment.diagnosis().advice().getFirst().effect())
+                .contains("make room on the hosts of etcd1, etcd2");
     }
 
     @Test
@@ -177,14 +180,15 @@ class AssessorTest {
                 .assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.QUORUM_LOST);
-        assertThat(assessment.advice())
+        assertThat(assessment.diagnosis().advice())
                 .extracting(Advice::command)
                 .containsExactly(
-                        "recover force-new-cluster prod --without etcd3 --without etcd4 --without etcd5",
                         "",
+                        "recover force-new-cluster prod --without etcd3 --without etcd4 --without etcd5",
                         "recover restore 20261218T020000Z.db prod --without etcd3 --without etcd4 --without etcd5");
-        assertThat(assessment.advice().getFirst().effect())
-                .contains("from etcd2, up to revision 0 or later (at most 15)", "at least 10 later writes are lost");
+        assertThat(assessment.diagnosis().advice().get(1).effect())
+                .contains("from etcd2;", "at least 10 later writes are lost")
+                .doesNotContain("revision 0");
         ViewGolden.of(AssessorTest.class).check("quorum-lost", new AssessmentView(assessment));
     }
 
@@ -196,10 +200,7 @@ class AssessorTest {
                 new BrokenCluster().withoutData().withoutData().withoutData().saved(snapshot),
                 ClusterCondition.DATA_LOST,
                 "recover restore a.db prod");
-        expect(
-                new BrokenCluster().withoutData().withoutData().off(),
-                ClusterCondition.DATA_LOST,
-                "recover restore FILE prod --without etcd3");
+        expect(new BrokenCluster().withoutData().withoutData().off(), ClusterCondition.DATA_LOST, "");
     }
 
     @Test
@@ -207,9 +208,9 @@ class AssessorTest {
         Assessment assessment =
                 new BrokenCluster().withoutData().withoutData().off().assessment();
 
-        assertThat(assessment.advice().getFirst().effect())
-                .startsWith("only if the hosts that do not answer are gone for good");
-        assertThat(assessment.advice().getLast().effect())
+        assertThat(assessment.diagnosis().advice().getLast().text())
+                .startsWith("recover restore FILE prod --without etcd3 (only if the hosts of etcd3 are gone for good");
+        assertThat(assessment.diagnosis().advice().getFirst().effect())
                 .startsWith("start the hosts of etcd3, then run recover again");
     }
 
@@ -230,7 +231,7 @@ class AssessorTest {
                 new BrokenCluster().stopped(2, 9).unreadable().withoutData().assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.UNREADABLE);
-        assertThat(assessment.reasons()).containsExactly("etcd2: permission denied");
+        assertThat(assessment.diagnosis().reasons()).containsExactly("etcd2: permission denied");
     }
 
     @Test
@@ -251,7 +252,7 @@ class AssessorTest {
                 .assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.NOT_ADOPTED);
-        assertThat(assessment.advice().getFirst().effect())
+        assertThat(assessment.diagnosis().advice().getFirst().effect())
                 .contains("start etcd on the hosts of etcd1, etcd2", "cluster adopt prod --force");
     }
 
@@ -372,20 +373,6 @@ class AssessorTest {
                 .isEqualTo(ClusterCondition.HEALTHY);
     }
 
-    @Test
-    void checksTheNetworkBeforeItRestoresOnNewHosts() {
-        assertThat(new BrokenCluster()
-                        .off()
-                        .off()
-                        .saved(new LastSnapshot(Path.of("a.db"), TIME, 12))
-                        .assessment()
-                        .advice())
-                .extracting(Advice::command)
-                .containsExactly(
-                        "host facts --context prod",
-                        "recover restore a.db prod --host etcd1=ADDRESS --host etcd2=ADDRESS");
-    }
-
     private static BrokenCluster three() {
         return new BrokenCluster().serving().serving().serving();
     }
@@ -394,6 +381,6 @@ class AssessorTest {
         Assessment assessment = cluster.assessment();
 
         assertThat(assessment.condition()).isEqualTo(condition);
-        assertThat(assessment.advice().getFirst().command()).isEqualTo(command);
+        assertThat(assessment.diagnosis().advice().getFirst().command()).isEqualTo(command);
     }
 }

@@ -1,16 +1,39 @@
 package dev.quorate.feature.rescue.recover;
 
+import static dev.quorate.feature.rescue.recover.MemberFixtures.CLUSTER;
+import static dev.quorate.feature.rescue.recover.MemberFixtures.data;
+import static dev.quorate.feature.rescue.recover.MemberFixtures.database;
+import static dev.quorate.feature.rescue.recover.MemberFixtures.findings;
+import static dev.quorate.feature.rescue.recover.MemberFixtures.host;
+import static dev.quorate.feature.rescue.recover.MemberFixtures.log;
+import static dev.quorate.feature.rescue.recover.MemberFixtures.status;
+
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
-import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.change.diagnosis.DiagnosisRules;
+import dev.quorate.change.evidence.ClusterEvidence;
+import dev.quorate.change.evidence.ClusterHistory;
+import dev.quorate.change.evidence.Custody;
+import dev.quorate.change.evidence.EndpointEvidence;
+import dev.quorate.change.evidence.EndpointEvidence.Identity;
+import dev.quorate.change.evidence.ExpiredCertificate;
+import dev.quorate.change.evidence.HostEvidence;
+import dev.quorate.change.evidence.Inquiry;
+import dev.quorate.change.evidence.KubernetesEvidence;
+import dev.quorate.change.evidence.LocalRecords;
+import dev.quorate.change.evidence.MassDeletion;
+import dev.quorate.change.evidence.MemberEvidence;
+import dev.quorate.change.evidence.MemberFindings;
+import dev.quorate.change.evidence.ServingEvidence;
+import dev.quorate.change.evidence.UnfinishedRecovery;
+import dev.quorate.change.evidence.UnknownCluster;
 import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.change.journal.RevisionRecord;
-import dev.quorate.feature.rescue.recover.EndpointEvidence.Identity;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogEnd;
 import dev.quorate.format.datadir.LogEntries;
@@ -18,8 +41,8 @@ import dev.quorate.format.datadir.LogPosition;
 import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.MemberLog;
 import dev.quorate.format.datadir.UsablePart;
-import dev.quorate.format.store.StoredCluster;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.RevisionGap;
@@ -33,19 +56,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /** ClusterEvidence of a cluster that is broken as a test says. Its members are etcd1, etcd2 and so on. */
 final class BrokenCluster {
 
-    private static final long CLUSTER = 0xc1;
     private static final long ROOM = 50_000_000_000L;
 
     private final List<MemberEvidence> members = new ArrayList<>();
     private final List<EndpointEvidence> endpoints = new ArrayList<>();
     private final List<ExpiredCertificate> expired = new ArrayList<>();
     private Optional<Failure> refusal = Optional.empty();
-    private Optional<SizeLog.Entry> seen = Optional.empty();
+    private final List<SizeLog.Entry> seen = new ArrayList<>();
+    private Optional<UnfinishedRecovery> recovery = Optional.empty();
+    private KubernetesEvidence kubernetes = KubernetesEvidence.NONE;
+    private Duration waited = Duration.ofSeconds(5);
     private Optional<LastSnapshot> snapshot = Optional.empty();
     private Optional<RevisionRecord> highest = Optional.empty();
     private ServingEvidence serving = ServingEvidence.NONE;
@@ -188,6 +212,13 @@ final class BrokenCluster {
         return this;
     }
 
+    /** A voting member of a cluster of three voting members and a learner. */
+    BrokenCluster answeringNextToLearner(String member) {
+        var identity = new Identity(CLUSTER, member, Set.of(1L, 2L, 3L, 4L), Set.of(4L), false, 1, 500);
+        endpoints.add(new EndpointEvidence(new Endpoint(member + ":2379"), Optional.of(identity), List.of()));
+        return this;
+    }
+
     /** A member that leads a cluster of its own, which has the same ID. */
     BrokenCluster alone(long id) {
         String name = "etcd" + id;
@@ -228,7 +259,7 @@ final class BrokenCluster {
     }
 
     BrokenCluster seen(SizeLog.Entry entry) {
-        seen = Optional.of(entry);
+        seen.add(entry);
         return this;
     }
 
@@ -249,14 +280,7 @@ final class BrokenCluster {
     /** The last member is up to date with its leader, and yet has only this revision. */
     BrokenCluster lacking(long revision) {
         Endpoint last = members.getLast().state().flatMap(MemberState::endpoint).orElseThrow();
-        var gap = new RevisionGap(100, Map.of(last, revision), members.size());
-        serving = new ServingEvidence(
-                Optional.empty(),
-                new MemberHashes(revision, Map.of(), gap),
-                Map.of(),
-                MassDeletion.Search.NONE,
-                Map.of());
-        return this;
+        return with(new MemberHashes(revision, Map.of(), new RevisionGap(100, Map.of(last, revision), members.size())));
     }
 
     BrokenCluster saved(LastSnapshot last) {
@@ -266,28 +290,33 @@ final class BrokenCluster {
 
     /** The last member, which is down, is in this custody. */
     BrokenCluster in(Custody custody) {
-        MemberEvidence last = members.removeLast();
-        MemberFindings found = last.findings().orElseThrow();
-        members.add(new MemberEvidence(
-                last.name(),
-                last.state(),
-                true,
-                last.host(),
-                "",
-                Optional.of(new MemberFindings(
-                        found.data(),
-                        found.reason(),
-                        found.differences(),
-                        found.certificates(),
-                        found.installation(),
-                        found.lastBackup(),
-                        custody))));
+        members.add(MemberFixtures.with(members.removeLast(), custody));
         return this;
     }
 
     /** This machine has no record that its members have ever joined. */
     BrokenCluster withoutRecord() {
         created = false;
+        return this;
+    }
+
+    BrokenCluster during(UnfinishedRecovery unfinished) {
+        recovery = Optional.of(unfinished);
+        return this;
+    }
+
+    BrokenCluster with(KubernetesEvidence found) {
+        kubernetes = found;
+        return this;
+    }
+
+    BrokenCluster with(MemberHashes hashes) {
+        serving = new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, Map.of());
+        return this;
+    }
+
+    BrokenCluster after(Duration timeout) {
+        waited = timeout;
         return this;
     }
 
@@ -321,11 +350,18 @@ final class BrokenCluster {
                 history,
                 serving,
                 hosts ? Optional.empty() : Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", "")),
-                Optional.empty());
+                recovery,
+                kubernetes,
+                LocalRecords.NONE,
+                new Inquiry(true, waited));
     }
 
     Assessment assessment() {
-        return Assessor.of(evidence());
+        return DiagnosisRules.assess(evidence());
+    }
+
+    Diagnosis diagnosis() {
+        return assessment().diagnosis();
     }
 
     private BrokenCluster dead(long free, MemberFindings findings) {
@@ -346,52 +382,5 @@ final class BrokenCluster {
         MemberState state = new MemberState(member, Optional.of(endpoint), status, failure, Duration.ofMillis(2));
         members.add(new MemberEvidence(name, Optional.of(state), true, host, trouble, findings));
         return this;
-    }
-
-    private static EndpointStatus status(long leader, String... errors) {
-        ResponseHeader header = new ResponseHeader(CLUSTER, 1, 100, 2);
-        return new EndpointStatus(header, "3.5.30", 20_000, 16_000, leader, 10, 2, 10, false, List.of(errors));
-    }
-
-    private static HostEvidence host(State service, long free) {
-        return new HostEvidence(service, free, Duration.ZERO);
-    }
-
-    private static MemberFindings findings(Optional<DataDirectory> data, String reason, List<String> differences) {
-        return new MemberFindings(
-                data,
-                reason,
-                differences,
-                new CertificateFindings(List.of(), List.of()),
-                new MemberInstallation(EtcdVersion.parse("3.5.30"), 0, List.of(), Optional.empty()),
-                Optional.empty(),
-                Custody.OWN);
-    }
-
-    private static Optional<DataDirectory> data(long term, long index, Optional<String> damage) {
-        return Optional.of(new DataDirectory(log(CLUSTER, term, index), Optional.empty(), damage));
-    }
-
-    private static MemberLog log(long clusterId, long term, long index) {
-        return new MemberLog(
-                1,
-                clusterId,
-                new LogPosition(term, index),
-                term,
-                1,
-                index,
-                false,
-                new LogEnd(Path.of("0.wal"), 0, 0),
-                Optional.empty());
-    }
-
-    /** The database of a cluster that had {@code size} members. */
-    private static MemberDatabase database(int size, boolean ofLearner) {
-        List<Member> members = IntStream.rangeClosed(1, size)
-                .mapToObj(number -> new Member(number, "etcd" + number, List.of(), List.of(), ofLearner && number == 1))
-                .toList();
-        StoredCluster cluster =
-                new StoredCluster(Optional.empty(), 10, 2, members, false, List.of(), Map.of(), List.of(), 0, 0);
-        return new MemberDatabase(10, Optional.empty(), 20_000, cluster);
     }
 }

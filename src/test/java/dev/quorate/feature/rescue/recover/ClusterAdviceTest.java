@@ -2,8 +2,10 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.change.evidence.ClusterHistory;
 import dev.quorate.kernel.finding.Severity;
-import dev.quorate.session.health.Advice;
+import dev.quorate.session.advice.Advice;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.Diagnosis;
 import java.time.Duration;
@@ -25,11 +27,11 @@ class ClusterAdviceTest {
                         .serving()
                         .serving()
                         .withFullDisk()
-                        .assessment()
+                        .diagnosis()
                         .advice()
                         .getFirst()
                         .effect())
-                .startsWith("make room on the host of etcd3");
+                .startsWith("make room on the hosts of etcd3");
     }
 
     @Test
@@ -38,7 +40,6 @@ class ClusterAdviceTest {
                 .serving()
                 .servingAhead(Duration.ofHours(1))
                 .stopped(2, 9)
-                .assessment()
                 .diagnosis();
 
         assertThat(found.severity()).isEqualTo(Severity.BLOCKER);
@@ -51,7 +52,7 @@ class ClusterAdviceTest {
                 new BrokenCluster().serving().off().off().deciding().assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.PARTLY_HIDDEN);
-        assertThat(assessment.advice()).extracting(Advice::command).containsExactly("");
+        assertThat(assessment.diagnosis().advice()).extracting(Advice::command).containsExactly("");
     }
 
     @Test
@@ -66,10 +67,10 @@ class ClusterAdviceTest {
 
         for (BrokenCluster split :
                 List.of(afterRescue(1_000_000_100), afterRescue(2000).recorded(leftOut))) {
-            assertThat(split.assessment().advice())
+            assertThat(split.diagnosis().advice())
                     .extracting(Advice::command)
                     .containsExactly("recover member etcd2 prod", "recover member etcd3 prod");
-            assertThat(split.assessment().reasons().getLast())
+            assertThat(split.diagnosis().reasons().getLast())
                     .endsWith("snapshot save stray-c1.db --endpoints etcd2:2379 --context prod");
         }
     }
@@ -88,7 +89,7 @@ class ClusterAdviceTest {
                 .stopped(2, 9)
                 .stopped(2, 8)
                 .recorded(new ClusterHistory(Instant.MIN, Set.of(), Set.of(members), Optional.empty()))
-                .assessment()
+                .diagnosis()
                 .advice()
                 .getFirst()
                 .command();

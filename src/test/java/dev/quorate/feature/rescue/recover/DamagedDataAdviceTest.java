@@ -1,12 +1,16 @@
 package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dev.quorate.change.diagnosis.Assessment;
 import dev.quorate.change.journal.LastSnapshot;
-import dev.quorate.session.health.Advice;
+import dev.quorate.session.advice.Action;
+import dev.quorate.session.advice.Advice;
 import dev.quorate.session.health.ClusterCondition;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DamagedDataAdviceTest {
@@ -18,21 +22,21 @@ class DamagedDataAdviceTest {
         Assessment assessment = withSnapshot(400).assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.ALL_DAMAGED);
-        assertThat(assessment.advice())
+        assertThat(assessment.diagnosis().advice())
                 .extracting(Advice::command)
                 .containsExactly("recover force-new-cluster prod", "recover restore a.db prod");
-        assertThat(assessment.advice().getFirst().effect())
-                .contains("from etcd2 with its database, up to revision 500");
+        assertThat(assessment.diagnosis().advice().getFirst().effect())
+                .contains("from etcd2 with its database", "at most the writes after revision 500");
     }
 
     @Test
     void prefersANewerSnapshotUnlessItIsOfAFormerCluster() {
-        assertThat(withSnapshot(600).assessment().advice())
+        assertThat(withSnapshot(600).diagnosis().advice())
                 .extracting(Advice::command)
                 .containsExactly("recover restore a.db prod", "recover force-new-cluster prod");
         assertThat(withSnapshot(600)
                         .createdAt(TIME.plusSeconds(1))
-                        .assessment()
+                        .diagnosis()
                         .advice()
                         .getFirst()
                         .command())
@@ -48,12 +52,12 @@ class DamagedDataAdviceTest {
                 .assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.QUORUM_LOST);
-        assertThat(assessment.advice().getFirst().effect()).contains("from etcd2 with its database");
+        assertThat(assessment.diagnosis().advice().getFirst().effect()).contains("from etcd2 with its database");
     }
 
     @Test
     void asksFirstWhetherTheDiskOfAMissingLogIsMounted() {
-        assertThat(new BrokenCluster().withoutLog().assessment().advice())
+        assertThat(new BrokenCluster().withoutLog().diagnosis().advice())
                 .satisfiesExactly(
                         first -> assertThat(first.effect()).contains("log of etcd1 is mounted"),
                         second -> assertThat(second.command()).isEqualTo("recover force-new-cluster prod"));
@@ -61,11 +65,12 @@ class DamagedDataAdviceTest {
                         .serving()
                         .serving()
                         .withoutLog()
-                        .assessment()
-                        .advice()
-                        .getFirst()
-                        .effect())
-                .contains("log of etcd3 is mounted", "recover member etcd3 prod");
+                        .diagnosis()
+                        .advice())
+                .extracting(Advice::action, Advice::members, Advice::conditional)
+                .containsExactly(
+                        tuple(Action.MOUNT_LOG, List.of("etcd3"), false),
+                        tuple(Action.REBUILD_MEMBER, List.of("etcd3"), true));
     }
 
     @Test
@@ -78,7 +83,7 @@ class DamagedDataAdviceTest {
                 .assessment();
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.ROLLED_BACK);
-        assertThat(assessment.advice())
+        assertThat(assessment.diagnosis().advice())
                 .extracting(Advice::command)
                 .containsExactly("recover force-new-cluster prod --from etcd1", "cluster up prod");
         assertThat(new BrokenCluster()
@@ -101,7 +106,7 @@ class DamagedDataAdviceTest {
                 .damaged()
                 .assessment();
 
-        assertThat(assessment.advice())
+        assertThat(assessment.diagnosis().advice())
                 .extracting(Advice::command)
                 .containsExactly(
                         "member remove etcd5 --context prod", "recover member etcd4 prod", "recover member etcd5 prod");

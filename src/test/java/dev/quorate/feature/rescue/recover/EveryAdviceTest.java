@@ -3,9 +3,14 @@ package dev.quorate.feature.rescue.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Catalogs;
+import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.change.evidence.ExpiredCertificate;
+import dev.quorate.change.evidence.MemberCondition;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.SourceText;
+import dev.quorate.session.advice.Action;
+import dev.quorate.session.advice.Advice;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.Diagnosis;
 import java.nio.file.Path;
@@ -39,7 +44,11 @@ class EveryAdviceTest {
             BrokenCluster::off,
             BrokenCluster::unreadable);
 
-    static List<Assessment> all() {
+    private static final Set<Action> REPAIRS = Set.of(Action.REPLACE_MEMBER, Action.REBUILD_MEMBER);
+
+    static final List<Assessment> ALL = assessAll();
+
+    private static List<Assessment> assessAll() {
         List<Assessment> all = new ArrayList<>();
         for (var first : MEMBERS) {
             for (var second : MEMBERS) {
@@ -58,7 +67,7 @@ class EveryAdviceTest {
     void isALineThatRunsAsPrinted(@TempDir Path home) throws BindException {
         Binder binder = new Binder(Catalogs.real(home));
         Set<String> lines = new TreeSet<>();
-        all().forEach(found -> found.diagnosis().advice().forEach(advice -> lines.add(advice.command())));
+        ALL.forEach(found -> found.diagnosis().advice().forEach(advice -> lines.add(advice.command())));
         lines.remove("");
 
         assertThat(lines).hasSizeGreaterThan(30);
@@ -69,14 +78,14 @@ class EveryAdviceTest {
 
     @Test
     void agreesWithWhatTheEndpointsShow() {
-        for (Assessment found : all()) {
+        for (Assessment found : ALL) {
             Diagnosis exact = found.diagnosis();
-            Diagnosis seen = found.evidence().ofEndpoints();
+            Diagnosis seen = MemberFixtures.ofEndpoints(found.evidence());
 
-            assertThat(exact.condition()).as("%s", found).isEqualTo(found.condition());
+            assertThat(exact.healthy() && !seen.healthy()).as("%s", found).isFalse();
             assertThat(exact.severity()).isGreaterThanOrEqualTo(seen.severity());
             if (!seen.healthy() && !seen.next().startsWith("recover") && exact.condition() == seen.condition()) {
-                assertThat(exact.next()).isEqualTo(seen.next());
+                assertThat(exact.next().replace(" --context prod", "")).isEqualTo(seen.next());
             }
             assertThat(exact.healthy()).as("%s", found).isEqualTo(exact.steps().isEmpty());
         }
@@ -84,7 +93,7 @@ class EveryAdviceTest {
 
     @Test
     void namesTheRepairOfEveryMemberThatLacksItsData() {
-        for (Assessment found : all()) {
+        for (Assessment found : ALL) {
             if (Set.of(
                             ClusterCondition.STOPPED,
                             ClusterCondition.DEGRADED,
@@ -93,8 +102,38 @@ class EveryAdviceTest {
                     .contains(found.condition())) {
                 found.evidence()
                         .members(MemberCondition::needsData)
-                        .forEach(member -> assertThat(found.diagnosis().next()).contains(member.name()));
+                        .forEach(member -> assertThat(found.diagnosis().advice())
+                                .as("%s", found)
+                                .anyMatch(step -> REPAIRS.contains(step.action())
+                                        && step.members().contains(member.name())));
             }
+        }
+    }
+
+    @Test
+    void givesUpNoHostWithoutConfirmation() {
+        for (Assessment found : ALL) {
+            List<Advice> next = found.diagnosis().steps();
+
+            assertThat(next).as("%s", found).noneMatch(Advice::conditional);
+            if (!found.evidence().names(MemberCondition.HOST_SILENT).isEmpty()
+                    && !found.evidence().quorum()) {
+                assertThat(next)
+                        .as("%s", found)
+                        .noneMatch(step -> step.loss().writes() && step.action() != Action.REBUILD_MEMBER);
+            }
+        }
+    }
+
+    @Test
+    void putsAnOptionThatLosesNothingFirst() {
+        for (Assessment found : ALL) {
+            List<Boolean> loses = found.diagnosis().advice().stream()
+                    .filter(step -> !step.further() && !step.conditional())
+                    .map(step -> step.loss().writes())
+                    .toList();
+
+            assertThat(loses).as("%s", found).isSorted();
         }
     }
 }

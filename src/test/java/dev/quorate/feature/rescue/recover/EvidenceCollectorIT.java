@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.change.diagnosis.DiagnosisRules;
+import dev.quorate.change.evidence.MemberEvidence;
+import dev.quorate.change.evidence.UnknownCluster;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.health.ClusterCondition;
@@ -74,7 +78,8 @@ class EvidenceCollectorIT {
                 Files.move(other.host(member).root().resolve("var/lib/etcd/member"), home.resolve(member + "-lost"));
             }
 
-            assertThat(assess(other, home).advice().getFirst().command()).isEqualTo("recover force-new-cluster");
+            assertThat(assess(other, home).diagnosis().advice().getFirst().command())
+                    .isEqualTo("recover force-new-cluster");
         }
     }
 
@@ -86,7 +91,7 @@ class EvidenceCollectorIT {
                         .serverCertificate(TestCertificates::expiredServer)
                         .start();
                 EtcdClient client = new GrpcClients().connect(etcd.settings())) {
-            Assessment assessment = Assessor.of(collector(directory)
+            Assessment assessment = DiagnosisRules.assess(collector(directory)
                     .of(new AssessedCluster(
                             "lab",
                             "",
@@ -103,14 +108,14 @@ class EvidenceCollectorIT {
     private static Assessment expect(ClusterCondition condition, String command) throws InterruptedException {
         Assessment assessment = assess(cluster, directory);
         assertThat(assessment.condition()).isEqualTo(condition);
-        assertThat(assessment.advice().getFirst().command()).isEqualTo(command);
+        assertThat(assessment.diagnosis().advice().getFirst().command()).isEqualTo(command);
         return assessment;
     }
 
     private static Assessment assess(LocalCluster cluster, Path directory) throws InterruptedException {
         KnownCluster known = cluster.known();
         try (EtcdClient client = cluster.connect()) {
-            return Assessor.of(collector(directory)
+            return DiagnosisRules.assess(collector(directory)
                     .of(new AssessedCluster(
                             "lab",
                             "",

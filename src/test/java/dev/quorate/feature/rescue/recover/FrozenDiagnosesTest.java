@@ -1,12 +1,10 @@
 package dev.quorate.feature.rescue.recover;
 
+import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.change.evidence.RecoveryPhase;
+import dev.quorate.change.evidence.UnfinishedRecovery;
 import dev.quorate.change.journal.LastSnapshot;
-import dev.quorate.feature.rescue.recover.plan.RecoveryPhase;
-import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
-import dev.quorate.model.spec.ClusterSpec;
-import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.model.spec.ServiceSpec;
-import dev.quorate.session.health.Advice;
+import dev.quorate.session.advice.Advice;
 import dev.quorate.session.health.Diagnosis;
 import dev.quorate.testing.Golden;
 import java.nio.file.Path;
@@ -29,9 +27,6 @@ import org.junit.jupiter.api.Test;
  * differ only in the names of members share a line, which begins with their number.
  */
 class FrozenDiagnosesTest {
-    private static final ClusterSpec PODS =
-            ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "10.0.0.1"))).withService(ServiceSpec.STATIC_PODS);
-
     private static final List<UnaryOperator<BrokenCluster>> MEMBERS = List.of(
             BrokenCluster::serving, cluster -> cluster.stopped(2, 9), BrokenCluster::withoutData, BrokenCluster::off);
 
@@ -40,26 +35,24 @@ class FrozenDiagnosesTest {
 
     @Test
     void areAsRecorded() {
-        for (Assessment found : EveryAdviceTest.all()) {
+        for (Assessment found : EveryAdviceTest.ALL) {
             add("recover", found.diagnosis());
-            add("status", found.evidence().ofEndpoints());
+            add("status", MemberFixtures.ofEndpoints(found.evidence()));
         }
         var snapshot = new LastSnapshot(Path.of("a.db"), Instant.EPOCH, 5);
         vary("snapshot", cluster -> cluster.saved(snapshot).assessment());
         vary("no file", cluster -> cluster.withoutFile().assessment());
-        vary("pods", cluster -> new CustodyAdvice(cluster.assessment(), PODS).assess());
+        vary("pods", cluster -> cluster.with(MemberFixtures.PODS).assessment());
         vary(
                 "API server stopped",
-                cluster -> KubernetesAdvice.with(
-                        cluster.assessment(), new KubernetesAdvice.Found(List.of("stopped"), List.of())));
+                cluster -> cluster.with(MemberFixtures.API_SERVER_STOPPED).assessment());
         vary(
                 "kubeadm expired",
-                cluster -> KubernetesAdvice.with(
-                        cluster.assessment(), new KubernetesAdvice.Found(List.of(), List.of("expired"))));
+                cluster -> cluster.with(MemberFixtures.KUBEADM_EXPIRED).assessment());
         for (RecoveryPhase phase : RecoveryPhase.values()) {
             var recovery = new UnfinishedRecovery(
                     "recover restore /a.db", Duration.ofMinutes(5), phase, List.of(), Optional.empty());
-            vary(phase.name(), cluster -> new RecoveryAdvice(cluster.assessment(), recovery).assess());
+            vary(phase.name(), cluster -> cluster.during(recovery).assessment());
         }
 
         List<String> lines = new ArrayList<>();

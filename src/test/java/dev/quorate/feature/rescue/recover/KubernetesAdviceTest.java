@@ -2,40 +2,38 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.feature.rescue.recover.plan.RecoveryPhase;
-import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
-import dev.quorate.session.health.Advice;
+import dev.quorate.change.evidence.RecoveryPhase;
+import dev.quorate.change.evidence.UnfinishedRecovery;
+import dev.quorate.session.advice.Advice;
+import dev.quorate.session.health.Cause;
 import dev.quorate.session.health.ClusterCondition;
+import dev.quorate.session.health.Diagnosis;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class KubernetesAdviceTest {
-    private static final KubernetesAdvice.Found STOPPED = new KubernetesAdvice.Found(List.of("stopped"), List.of());
-    private static final KubernetesAdvice.Found EXPIRED = new KubernetesAdvice.Found(List.of(), List.of("expired"));
-
-    private final Assessment healthy =
-            new BrokenCluster().serving().serving().serving().assessment();
-    private final Assessment down =
-            new BrokenCluster().stopped(2, 9).stopped(2, 9).stopped(2, 9).assessment();
+    private final BrokenCluster healthy =
+            new BrokenCluster().serving().serving().serving();
+    private final BrokenCluster down =
+            new BrokenCluster().stopped(2, 9).stopped(2, 9).stopped(2, 9);
 
     @Test
     void aHealthyEtcdIsNotEnough() {
-        assertThat(KubernetesAdvice.with(healthy, STOPPED).condition()).isEqualTo(ClusterCondition.RECOVERING);
-        assertThat(KubernetesAdvice.with(healthy, STOPPED).advice())
-                .map(Advice::command)
-                .containsExactly("kube restart prod");
-        assertThat(KubernetesAdvice.with(healthy, EXPIRED).condition())
-                .isEqualTo(ClusterCondition.CERTIFICATES_EXPIRED);
-        assertThat(KubernetesAdvice.with(healthy, EXPIRED).advice())
-                .map(Advice::command)
-                .containsExactly("recover certificates prod");
+        Diagnosis stopped = healthy.with(MemberFixtures.API_SERVER_STOPPED).diagnosis();
+        Diagnosis expired = healthy.with(MemberFixtures.KUBEADM_EXPIRED).diagnosis();
+
+        assertThat(stopped.condition()).isEqualTo(ClusterCondition.RECOVERING);
+        assertThat(stopped.advice()).map(Advice::command).containsExactly("kube restart prod");
+        assertThat(expired.condition()).isEqualTo(ClusterCondition.CERTIFICATES_EXPIRED);
+        assertThat(expired.advice()).map(Advice::command).containsExactly("recover certificates prod");
     }
 
     @Test
     void apiServersAreStartedAfterEtcd() {
-        List<Advice> advice = KubernetesAdvice.with(down, STOPPED).advice();
+        List<Advice> advice =
+                down.with(MemberFixtures.API_SERVER_STOPPED).diagnosis().advice();
 
         assertThat(advice).map(Advice::command).startsWith("cluster up prod", "kube restart prod");
         assertThat(advice.get(1).further()).isTrue();
@@ -46,11 +44,12 @@ class KubernetesAdviceTest {
         var recovery = new UnfinishedRecovery(
                 "recover restore /a.db", Duration.ofMinutes(1), RecoveryPhase.REPLACING, List.of(), Optional.empty());
 
-        Assessment found = KubernetesAdvice.with(new RecoveryAdvice(down, recovery).assess(), STOPPED);
+        Diagnosis found =
+                down.during(recovery).with(MemberFixtures.API_SERVER_STOPPED).diagnosis();
 
         assertThat(found.advice())
                 .map(Advice::command)
                 .containsExactly("recover restore /a.db prod", "recover abort prod");
-        assertThat(found.reasons()).contains("stopped");
+        assertThat(found.causes()).map(Cause::kind).contains(Cause.Kind.API_SERVER_STOPPED);
     }
 }

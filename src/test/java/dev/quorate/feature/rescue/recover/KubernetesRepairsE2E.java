@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -110,8 +111,16 @@ class KubernetesRepairsE2E {
         nodes.kubectl("create namespace lost");
 
         killWhenStopped("recover", "restore", home.resolve("kept.db").toString(), "--yes");
-        assertThat(cluster.diagnosis()).contains("etcd1: a recovery has stopped its API server");
-        assertThat(cluster.followRecover()).startsWith("recover restore");
+        String diagnosis = cluster.diagnosis();
+        assertThat(diagnosis).contains("etcd1: a recovery has stopped its API server");
+        // While no data is replaced, the first advice is the one that loses nothing, and the restore is the
+        // alternative.
+        List<String> restores = diagnosis
+                .lines()
+                .filter(line -> line.matches("(do|or): recover restore .*kept\\.db"))
+                .toList();
+        assertThat(restores).as(diagnosis).hasSize(1);
+        console.run(restores.getFirst().substring("do: ".length()) + " --yes");
 
         assertThat(nodes.kubectl("get namespaces -o name")).contains("kept").doesNotContain("lost");
         cluster.assertRepaired("kept");

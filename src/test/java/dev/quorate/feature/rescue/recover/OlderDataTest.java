@@ -3,7 +3,7 @@ package dev.quorate.feature.rescue.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.change.journal.LastSnapshot;
-import dev.quorate.session.health.Advice;
+import dev.quorate.session.advice.Advice;
 import dev.quorate.session.health.ClusterCondition;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -57,7 +57,7 @@ class OlderDataTest {
 
     @Test
     void looksAtASilentHostBeforeGivingUpItsData() {
-        assertThat(two.off().had(5000, false).assessment().advice().getFirst().effect())
+        assertThat(two.off().had(5000, false).diagnosis().advice().getFirst().effect())
                 .startsWith("start the hosts of etcd3");
     }
 
@@ -79,6 +79,6 @@ class OlderDataTest {
     }
 
     private static List<String> commands(BrokenCluster cluster) {
-        return cluster.assessment().advice().stream().map(Advice::command).toList();
+        return cluster.diagnosis().advice().stream().map(Advice::command).toList();
     }
 }

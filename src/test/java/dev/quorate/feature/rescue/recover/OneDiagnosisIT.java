@@ -63,8 +63,16 @@ class OneDiagnosisIT {
         assertThat(all.agreeOn("degraded", "warning"))
                 .singleElement()
                 .asString()
-                .startsWith("member remove ");
-        follow(all.agreeOn("degraded", "warning"));
+                .startsWith("start etcd on the hosts of ");
+        List<String> alternatives = all.program()
+                .runScript("recover")
+                .output()
+                .lines()
+                .filter(line -> line.startsWith("or: "))
+                .map(line -> line.substring("or: ".length()))
+                .toList();
+        assertThat(alternatives).singleElement().asString().startsWith("member remove ");
+        follow(alternatives);
     }
 
     @Test

@@ -2,11 +2,9 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.change.evidence.Custody;
 import dev.quorate.kernel.plan.StepState;
-import dev.quorate.model.spec.ClusterSpec;
-import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.model.spec.ServiceSpec;
-import dev.quorate.session.health.Advice;
+import dev.quorate.session.advice.Advice;
 import dev.quorate.session.health.ClusterCondition;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +12,6 @@ import org.junit.jupiter.api.Test;
 
 class PodAdviceTest {
     private static final Custody ALONE = new Custody(Optional.empty(), false, Optional.empty(), true);
-    private static final ClusterSpec PODS =
-            ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "10.0.0.1"))).withService(ServiceSpec.STATIC_PODS);
 
     /** Its log is longer than that of the others. */
     private static BrokenCluster firstBeganAlone() {
@@ -23,8 +19,9 @@ class PodAdviceTest {
     }
 
     private static List<String> advice(BrokenCluster cluster) {
-        return new CustodyAdvice(cluster.assessment(), PODS)
-                .assess().advice().stream().map(Advice::action).toList();
+        return cluster.with(MemberFixtures.PODS).diagnosis().advice().stream()
+                .map(Advice::instruction)
+                .toList();
     }
 
     @Test
@@ -49,10 +46,11 @@ class PodAdviceTest {
     @Test
     void aNodeThatIsGoneIsReplacedByKubeadm() {
         assertThat(advice(new BrokenCluster().serving().serving().off()))
-                .singleElement()
-                .asString()
-                .contains("etcd3", "kubeadm join")
-                .doesNotContain("--host ");
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("start the hosts of etcd3"),
+                        second -> assertThat(second)
+                                .contains("etcd3", "kubeadm join")
+                                .doesNotContain("--host "));
     }
 
     @Test

@@ -46,7 +46,11 @@ class RecoverE2E {
             hosts.run("etcd3", "systemctl", "stop", "ssh");
             String adopt = "cluster adopt etcd --hosts " + built.address(2);
             assertThat(found.console().run(assess.split(" ")).output())
-                    .contains("quorum lost", "do: " + adopt, "recover force-new-cluster --without etcd3");
+                    .contains(
+                            "quorum lost",
+                            "do: start the hosts of etcd3",
+                            "or: " + adopt,
+                            "recover force-new-cluster --without etcd3");
 
             found.run(adopt
                     + " --cacert %1$s/ca.crt --cert %1$s/client.crt --key %1$s/client.key"

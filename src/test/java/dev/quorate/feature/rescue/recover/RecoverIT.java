@@ -222,7 +222,7 @@ class RecoverIT {
 
         interrupt(line, "restore snapshot on .*: done");
         assertThat(program().scriptSucceeds("recover").output())
-                .contains("lab: healthy", "no data was replaced yet", "only if you still want it");
+                .contains("lab: healthy", "no data was replaced yet", "only if you still want the recovery");
         assertThat(program().runScript("doctor --period 1ms --no-hosts").output())
                 .contains("a recovery of this cluster was interrupted");
         for (String note : List.of("stop member on .*: done", "stage .*: replace data", "replace data on .*: done")) {

@@ -2,9 +2,9 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.feature.rescue.recover.plan.RecoveryPhase;
-import dev.quorate.feature.rescue.recover.plan.UnfinishedRecovery;
-import dev.quorate.session.health.Advice;
+import dev.quorate.change.evidence.RecoveryPhase;
+import dev.quorate.change.evidence.UnfinishedRecovery;
+import dev.quorate.session.advice.Advice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ class RecoveryAdviceTest {
 
     @Test
     void offersToStartTheOldClusterWhileNoDataIsReplaced() {
-        assertThat(commands(stopped, RecoveryPhase.PREPARING)).containsExactly(LINE, "cluster up prod");
+        assertThat(commands(stopped, RecoveryPhase.PREPARING)).containsExactly("cluster up prod", LINE);
     }
 
     @Test
@@ -28,6 +28,7 @@ class RecoveryAdviceTest {
         age = Duration.ofHours(5);
 
         assertThat(commands(stopped, RecoveryPhase.PREPARING)).containsExactly("cluster up prod", LINE);
+        assertThat(stopped.diagnosis().advice().getLast().conditional()).isTrue();
     }
 
     @Test
@@ -81,7 +82,8 @@ class RecoveryAdviceTest {
 
     private List<String> commands(BrokenCluster cluster, RecoveryPhase phase, String... silent) {
         var recovery = new UnfinishedRecovery("recover restore /a.db", age, phase, List.of(silent), holder);
-        return new RecoveryAdvice(cluster.assessment(), recovery)
-                .assess().advice().stream().map(Advice::command).toList();
+        return cluster.during(recovery).diagnosis().advice().stream()
+                .map(Advice::command)
+                .toList();
     }
 }

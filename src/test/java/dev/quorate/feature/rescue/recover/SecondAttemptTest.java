@@ -1,12 +1,21 @@
 package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.change.diagnosis.DiagnosisRules;
+import dev.quorate.change.evidence.ClusterEvidence;
+import dev.quorate.change.evidence.FailedRepair;
+import dev.quorate.change.evidence.LocalRecords;
 import dev.quorate.change.journal.LastSnapshot;
+import dev.quorate.session.advice.Action;
+import dev.quorate.session.advice.Advice;
 import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditEvent.Kind;
-import dev.quorate.session.health.Advice;
+import dev.quorate.session.audit.AuditNote;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,19 +30,20 @@ class SecondAttemptTest {
     private static final Instant NOW = Instant.parse("2026-12-18T12:00:00Z");
 
     private final List<AuditEntry> log = new ArrayList<>();
-    private final Assessment stopped =
-            new BrokenCluster().serving().serving().stopped(2, 9).assessment();
+    private final BrokenCluster stopped =
+            new BrokenCluster().serving().serving().stopped(2, 9);
 
     @Test
     void rebuildsAMemberThatEndedWhenItWasStarted() {
-        failToStart("etcd3 has ended: panic");
+        failToStart("etcd3 has ended: panic", AuditNote.CAUSE.of(Refusal.PROCESS_EXITED.name()));
 
         Assessment next = after(stopped);
 
-        assertThat(next.advice())
+        assertThat(next.diagnosis().advice())
                 .extracting(Advice::command)
                 .containsExactly("recover member etcd3 prod", "cluster up prod");
-        assertThat(next.reasons().getFirst()).isEqualTo("'cluster up prod' failed 60s ago: etcd3 has ended: panic");
+        assertThat(next.diagnosis().reasons().getFirst())
+                .isEqualTo("'cluster up prod' failed 60s ago: etcd3 has ended: panic");
     }
 
     @Test
@@ -41,9 +51,11 @@ class SecondAttemptTest {
         failToStart("permission denied");
         record(after(stopped).event(), 0);
 
-        assertThat(after(stopped).diagnosis().next())
-                .isEqualTo("fix the cause of that failure: check the firewall, then cluster up prod");
-        assertThat(after(new BrokenCluster().serving().stopped(2, 9).serving().assessment())
+        assertThat(after(stopped).diagnosis().next()).isEqualTo("fix the cause of that failure: check the firewall");
+        assertThat(after(stopped).diagnosis().advice())
+                .extracting(Advice::command, Advice::further)
+                .containsExactly(tuple("", false), tuple("cluster up prod", true));
+        assertThat(after(new BrokenCluster().serving().stopped(2, 9).serving())
                         .diagnosis()
                         .next())
                 .isEqualTo("cluster up prod");
@@ -51,15 +63,14 @@ class SecondAttemptTest {
 
     @Test
     void neverMovesUpAnAlternativeThatLosesData() {
-        Assessment lost = new BrokenCluster()
+        BrokenCluster lost = new BrokenCluster()
                 .stopped(2, 9)
                 .withoutData()
                 .withoutData()
-                .saved(new LastSnapshot(Path.of("old.db"), Instant.EPOCH, 1))
-                .assessment();
+                .saved(new LastSnapshot(Path.of("old.db"), Instant.EPOCH, 1));
         record(AuditEvent.of(Kind.CHANGE, "recover force-new-cluster --yes", List.of()), 1);
 
-        assertThat(after(lost).advice())
+        assertThat(after(lost).diagnosis().advice())
                 .extracting(Advice::command)
                 .containsExactly("", "recover force-new-cluster prod", "recover restore old.db prod");
     }
@@ -70,33 +81,42 @@ class SecondAttemptTest {
     void countsNoLineThatWasNotTriedOrIsAnother(String line, int status) {
         record(AuditEvent.of(Kind.CHANGE, line, List.of()), status);
 
-        assertThat(after(stopped)).isSameAs(stopped);
+        assertThat(after(stopped).diagnosis()).isEqualTo(stopped.diagnosis());
     }
 
     @Test
     void doesNotAdviseToWaitForMembersThatHaveHadTheTime() {
-        Assessment busy = new BrokenCluster().unanswering().assessment();
+        BrokenCluster busy = new BrokenCluster().unanswering();
 
-        assertThat(LostQuorum.afterWaiting(busy, Duration.ofSeconds(29))).isEqualTo(busy);
-        assertThat(LostQuorum.afterWaiting(busy, Duration.ofSeconds(30))
-                        .diagnosis()
-                        .next())
-                .startsWith("host logs --explain");
+        assertThat(busy.after(Duration.ofSeconds(29)).diagnosis().next())
+                .isEqualTo("recover --command-timeout 30s prod");
+        assertThat(busy.after(Duration.ofSeconds(30)).diagnosis().next()).startsWith("host logs --explain");
     }
 
     @Test
     void forgetsAFailureAfterAnotherChangeOrAWhile() {
         failToStart("permission denied");
-        assertThat(new SecondAttempt(log, NOW.plus(Duration.ofHours(1))).after(stopped))
-                .isSameAs(stopped);
+        assertThat(FailedRepair.in(log, stopped.evidence(), NOW)).hasSize(1);
+        assertThat(FailedRepair.in(log, stopped.evidence(), NOW.plus(Duration.ofHours(1))))
+                .isEmpty();
 
         record(AuditEvent.of(Kind.DONE, "recover certificates", List.of()), 0);
         record(AuditEvent.of(Kind.CHANGE, "recover certificates", List.of()), 0);
-        assertThat(after(stopped)).isSameAs(stopped);
+        assertThat(after(stopped).diagnosis()).isEqualTo(stopped.diagnosis());
     }
 
-    private void failToStart(String error) {
-        List<String> notes = List.of("error: " + error, "hint: check the firewall, then run 'cluster up' again");
+    @Test
+    void doesNotReadACrashFromTheWordingOfAnError() {
+        failToStart("etcd3 has ended: panic");
+
+        assertThat(after(stopped).diagnosis().steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.FIX_FAILURE);
+    }
+
+    private void failToStart(String error, String... more) {
+        List<String> notes = new ArrayList<>(List.of("error: " + error, "hint: check the firewall"));
+        notes.addAll(List.of(more));
         record(AuditEvent.of(Kind.CHANGE, "cluster up --yes", notes), 1);
     }
 
@@ -104,7 +124,9 @@ class SecondAttemptTest {
         log.add(new AuditEntry(NOW.minusSeconds(60), "ann", "prod", event, status, Duration.ZERO));
     }
 
-    private Assessment after(Assessment found) {
-        return new SecondAttempt(log, NOW).after(found);
+    private Assessment after(BrokenCluster cluster) {
+        ClusterEvidence evidence = cluster.evidence();
+        return DiagnosisRules.assess(
+                evidence.with(new LocalRecords(NOW, List.of(), FailedRepair.in(log, evidence, NOW), false, false)));
     }
 }

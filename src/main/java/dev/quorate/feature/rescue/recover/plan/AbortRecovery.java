@@ -90,7 +90,7 @@ final class AbortRecovery implements ClusterOperation {
         List<NodeLayout> withNewData = new ArrayList<>();
         boolean touched = false;
         for (NodeLayout member : context.reached()) {
-            RecoveryPhase.OnHost host = RecoveryPhase.OnHost.of(member.node(), record);
+            RecoveryProgress.OnHost host = RecoveryProgress.OnHost.of(member.node(), record);
             touched |= host.touched();
             if (record.verified() || host.progress() == StagedData.Progress.REPLACED) {
                 withNewData.add(member);

@@ -6,6 +6,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.evidence.RecoveryPhase;
 import dev.quorate.change.home.AppliedFile;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.identity.LeftOutMember;
@@ -110,7 +111,7 @@ final class Recovery {
         RecoveryRecord found = RecoveryRecord.of(context.home(), fresh);
         continued = found.equals(fresh)
                 ? Optional.empty()
-                : Optional.of(RecoveryPhase.of(found, OperationContext.nodes(context.reached())))
+                : Optional.of(RecoveryProgress.of(found, OperationContext.nodes(context.reached())))
                         .filter(phase -> phase != RecoveryPhase.OBSOLETE);
         RecoveryRecord used = continues() ? found : fresh;
         record = Optional.of(used);

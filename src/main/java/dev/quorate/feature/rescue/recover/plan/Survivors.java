@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.change.evidence.MemberData;
 import dev.quorate.change.node.Node;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogPosition;

@@ -13,6 +13,20 @@ diagnosis:
   condition: no-space
   severity: blocker
   next: recover, then space recover
+  id: no-space
+  not_checked:
+    - subject: data-hashes
+      reason: "only the endpoints were asked; recover checks more"
+    - subject: free-space
+      reason: "only the endpoints were asked; recover checks more"
+    - subject: clock
+      reason: "only the endpoints were asked; recover checks more"
+    - subject: host-files
+      reason: "only the endpoints were asked; recover checks more"
+    - subject: disk-speed
+      reason: "only the endpoints were asked; recover checks more"
+    - subject: deletions
+      reason: "only the endpoints were asked; recover checks more"
 revision: 9
 advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 20 more: version --cluster"
 leader: etcd1

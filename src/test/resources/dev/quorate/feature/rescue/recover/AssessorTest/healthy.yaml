@@ -2,10 +2,35 @@ cluster: prod
 condition: healthy
 reasons: []
 advice: []
+causes: []
 diagnosis:
   condition: healthy
   severity: none
   next: ""
+  id: healthy
+  not_checked:
+    - subject: data-hashes
+      reason: Quorate has no client connection
+    - subject: quota
+      member: etcd1
+      reason: no metrics were available
+    - subject: quota
+      member: etcd2
+      reason: no metrics were available
+    - subject: quota
+      member: etcd3
+      reason: no metrics were available
+    - subject: disk-speed
+      member: etcd1
+      reason: no metrics were available
+    - subject: disk-speed
+      member: etcd2
+      reason: no metrics were available
+    - subject: disk-speed
+      member: etcd3
+      reason: no metrics were available
+    - subject: deletions
+      reason: not searched
 members:
   - name: etcd1
     condition: serves

@@ -5,19 +5,97 @@ reasons:
   - "etcd4: cannot connect"
   - "etcd5: cannot connect"
 advice:
-  - command: recover force-new-cluster prod --without etcd3 --without etcd4 --without etcd5
-    effect: "only if the hosts that do not answer are gone for good: continues from etcd2, up to revision 0 or later (at most 15); at least 10 later writes are lost, as revision 25 was seen at 2026-12-18 03:00 UTC"
-    further: false
   - command: ""
-    effect: "start 1 of the hosts of etcd3, etcd4, etcd5, then cluster up prod; nothing is lost"
+    effect: "start the hosts of etcd3, etcd4, etcd5, then run recover again; nothing is lost; a quorum needs 1 more"
     further: false
+    action: start-hosts
+    members:
+      - etcd3
+      - etcd4
+      - etcd5
+    loss:
+      kind: none
+      writes: false
+    preconditions: []
+  - command: recover force-new-cluster prod --without etcd3 --without etcd4 --without etcd5
+    effect: "only if the hosts of etcd3, etcd4, etcd5 are gone for good: continues from etcd2; writes that only the other members have are lost; at least 10 later writes are lost, as revision 25 was seen at 2026-12-18 03:00 UTC"
+    further: false
+    action: force-new-cluster
+    members:
+      - etcd2
+    loss:
+      kind: other-members
+      writes: true
+    preconditions:
+      - kind: hosts-gone
+        members:
+          - etcd3
+          - etcd4
+          - etcd5
   - command: recover restore 20261218T020000Z.db prod --without etcd3 --without etcd4 --without etcd5
-    effect: loses all writes after revision 12, saved 2026-12-18 03:00 UTC
+    effect: "only if the hosts of etcd3, etcd4, etcd5 are gone for good: writes after the snapshot are lost: at most the writes since 2026-12-18 03:00 UTC (after revision 12)"
     further: false
+    action: restore
+    members: []
+    loss:
+      kind: after-snapshot
+      writes: true
+      after_revision: 12
+      since: "2026-12-18T03:00:00Z"
+    preconditions:
+      - kind: hosts-gone
+        members:
+          - etcd3
+          - etcd4
+          - etcd5
+causes:
+  - kind: host-unreachable
+    member: etcd3
+    certainty: fact
+    text: "etcd3: cannot connect"
+  - kind: host-unreachable
+    member: etcd4
+    certainty: fact
+    text: "etcd4: cannot connect"
+  - kind: host-unreachable
+    member: etcd5
+    certainty: fact
+    text: "etcd5: cannot connect"
 diagnosis:
   condition: quorum-lost
   severity: blocker
-  next: recover force-new-cluster prod --without etcd3 --without etcd4 --without etcd5
+  next: "start the hosts of etcd3, etcd4, etcd5, then run recover again; nothing is lost; a quorum needs 1 more"
+  id: quorum-lost
+  not_checked:
+    - subject: data-hashes
+      reason: there is no quorum
+    - subject: free-space
+      member: etcd3
+      reason: the host does not answer
+    - subject: clock
+      member: etcd3
+      reason: the host does not answer
+    - subject: host-files
+      member: etcd3
+      reason: the host does not answer
+    - subject: free-space
+      member: etcd4
+      reason: the host does not answer
+    - subject: clock
+      member: etcd4
+      reason: the host does not answer
+    - subject: host-files
+      member: etcd4
+      reason: the host does not answer
+    - subject: free-space
+      member: etcd5
+      reason: the host does not answer
+    - subject: clock
+      member: etcd5
+      reason: the host does not answer
+    - subject: host-files
+      member: etcd5
+      reason: the host does not answer
 members:
   - name: etcd1
     condition: stopped

@@ -1,0 +1,174 @@
+package dev.quorate.change.diagnosis;
+
+import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.change.evidence.ClusterEvidence;
+import dev.quorate.change.evidence.MemberCondition;
+import dev.quorate.change.evidence.MemberEvidence;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.model.spec.KubeadmJob;
+import dev.quorate.session.advice.Action;
+import dev.quorate.session.advice.Advice;
+import dev.quorate.session.advice.Loss;
+import dev.quorate.session.advice.Precondition;
+import dev.quorate.session.health.Role;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What to do about one member while the others have a quorum. */
+record MemberAdvice(ClusterEvidence evidence) {
+    Advice of(MemberEvidence member) {
+        List<String> name = List.of(member.name());
+        return switch (evidence.conditionOf(member)) {
+            case SERVES, REFUSES, UNSEEN, STOPPED -> start(member);
+            case NO_LEADER, RUNS ->
+                member.misconfigured() ? evidence.advise(Action.CONFIGURE_MEMBERS, name) : readLog(member);
+            case DAMAGED, FOREIGN, NOT_LISTED ->
+                rebuild(member.name()).onlyIf(Precondition.Kind.LOG_GONE, lackingLog(List.of(member)));
+            case EMPTY -> evidence.advise(Action.REPLACE_MEMBER, name);
+            case UNREADABLE -> evidence.advise(Action.MAKE_READABLE, name);
+            case HOST_SILENT -> replaceHost(name).onlyIf(Precondition.Kind.HOSTS_GONE, name);
+            case SILENT -> silent(member);
+        };
+    }
+
+    Advice readLog(MemberEvidence member) {
+        return readLogs(
+                List.of(member.name()),
+                "the process of " + member.name() + " runs, but does not take part: etcd's log says why");
+    }
+
+    /** @param names empty for the logs of all members */
+    Advice readLogs(List<String> names, String why) {
+        String hosts = names.isEmpty() ? "" : " --hosts " + String.join(",", names);
+        return evidence.advise(evidence.hosts() ? Action.READ_LOGS : Action.READ_LOGS_ON_HOST, names, why, hosts);
+    }
+
+    /** Only kubeadm can move a static pod to another node. */
+    private Advice replaceHost(List<String> name) {
+        return evidence.kubernetes()
+                .pods()
+                .map(cluster -> evidence.advise(Action.REPLACE_NODE, name, KubeadmJob.MOVE.way(cluster)))
+                .orElseGet(() -> evidence.advise(Action.REPLACE_HOST, name));
+    }
+
+    private Advice silent(MemberEvidence member) {
+        boolean unstarted =
+                member.state().filter(state -> state.role() == Role.UNSTARTED).isPresent();
+        if (!unstarted && !evidence.hosts()) {
+            return checkHosts();
+        }
+        List<String> name = List.of(member.name());
+        return evidence.advise(
+                        Action.REMOVE_MEMBER,
+                        name,
+                        unstarted ? "it was added and has never started" : "removes it from the cluster")
+                .onlyIf(Precondition.Kind.MEMBER_GONE, name);
+    }
+
+    /** For a cluster whose hosts were not checked. */
+    Advice checkHosts() {
+        return evidence.unknown()
+                .map(unknown -> evidence.advise(Action.DIAGNOSE_OVER_SSH, unknown.reach()))
+                .orElseGet(() -> evidence.advise(Action.DIAGNOSE));
+    }
+
+    /** The repairs of all {@code broken} members: first those that only need a start, as the others may need their votes. */
+    List<Advice> steps(List<MemberEvidence> broken) {
+        List<Advice> steps = new ArrayList<>();
+        List<MemberEvidence> ordered = broken.stream()
+                .sorted(Comparator.comparing(evidence::conditionOf))
+                .toList();
+        List<MemberEvidence> joining = ordered.stream().filter(this::joinsAgain).toList();
+        for (MemberEvidence member : ordered) {
+            if (joining.indexOf(member) == 0) {
+                joining.stream()
+                        .skip(1)
+                        .filter(other -> other.listed() && other.votes())
+                        .map(this::removeFirst)
+                        .forEach(steps::add);
+            }
+            steps.add(of(member));
+        }
+        return Advice.inOrder(steps);
+    }
+
+    private boolean joinsAgain(MemberEvidence member) {
+        MemberCondition condition = evidence.conditionOf(member);
+        return condition.needsData() || condition == MemberCondition.HOST_SILENT;
+    }
+
+    /** Older releases refuse to add a member while a voter is down, so none could be replaced. */
+    private Advice removeFirst(MemberEvidence member) {
+        Advice remove = removeForNow(member.name(), "etcd adds no member while " + member.name() + " is down");
+        return evidence.conditionOf(member) == MemberCondition.HOST_SILENT
+                ? remove.onlyIf(Precondition.Kind.HOSTS_GONE, List.of(member.name()))
+                : remove.onlyIf(Precondition.Kind.LOG_GONE, lackingLog(List.of(member)));
+    }
+
+    private Advice removeForNow(String member, String why) {
+        return evidence.advise(
+                Action.REMOVE_MEMBER, List.of(member), why + "; its files stay, and it joins again later");
+    }
+
+    /** Advice to start the stopped members. It says so if {@code cluster up} will fail for others. */
+    Advice startStopped() {
+        List<String> others = MemberEvidence.names(
+                evidence.members().stream().filter(this::joinsAgain).toList());
+        String rest = others.isEmpty() ? "" : ", and ends with an error about " + String.join(", ", others);
+        return evidence.advise(Action.START_MEMBERS, evidence.names(MemberCondition.STOPPED), rest);
+    }
+
+    /** Their log may be on a disk that is not mounted. A repair would write a new log there, and the disk would hide it later. */
+    static List<String> lackingLog(List<MemberEvidence> members) {
+        return MemberEvidence.names(
+                members.stream().filter(MemberEvidence::lacksLog).toList());
+    }
+
+    /** What the log says to do, if the member exited by itself and the reason is known. */
+    Advice start(MemberEvidence member) {
+        if (member.diskFull()) {
+            return evidence.advise(Action.FREE_DISK_SPACE, List.of(member.name()));
+        }
+        return member.known()
+                .map(line -> known(member.name(), line))
+                .or(() -> repairOwner(member))
+                .orElseGet(this::startStopped);
+    }
+
+    /** Empty unless {@code member} is down and has data that another user owns. */
+    Optional<Advice> repairOwner(MemberEvidence member) {
+        return member.findings()
+                .flatMap(found -> found.installation().ownerRepair())
+                .map(chown -> evidence.advise(Action.REPAIR_OWNER, List.of(member.name()), Quoting.of(chown.line())));
+    }
+
+    private Advice known(String member, KnownLogLine line) {
+        Advice replace = evidence.advise(Action.REPLACE_MEMBER, List.of(member), line.cause() + "; ");
+        return switch (line.repair()) {
+            case REPLACE_MEMBER -> replace;
+            case REBUILD_MEMBER -> rebuild(member);
+            case OTHER ->
+                evidence.advise(Action.FOLLOW_LOG_REMEDY, List.of(member), line.remedyFor(member + evidence.scope()));
+        };
+    }
+
+    Advice rebuild(String member) {
+        return evidence.advise(Action.REBUILD_MEMBER, List.of(member)).losing(Loss.of(Loss.Kind.OWN_WRITES));
+    }
+
+    List<Advice> rebuildEach(List<String> members) {
+        return Advice.inOrder(members.stream().map(this::rebuild).toList());
+    }
+
+    /** A member is rebuilt only from members that all agree, so all but the first of {@code outvoted} leave before. */
+    List<Advice> rebuildOutvoted(List<String> outvoted) {
+        Stream<Advice> removals = outvoted.stream()
+                .skip(1)
+                .map(name -> removeForNow(name, "no member can be rebuilt while the data of " + name + " differs too"));
+        return Advice.inOrder(
+                Stream.concat(removals, rebuildEach(outvoted).stream()).toList());
+    }
+}

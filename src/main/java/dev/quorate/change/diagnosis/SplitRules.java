@@ -1,0 +1,182 @@
+package dev.quorate.change.diagnosis;
+
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.change.diagnosis.ClusterSides.Side;
+import dev.quorate.change.evidence.ClusterEvidence;
+import dev.quorate.change.evidence.EndpointEvidence;
+import dev.quorate.change.evidence.EndpointEvidence.Identity;
+import dev.quorate.change.evidence.MemberCondition;
+import dev.quorate.change.evidence.MemberEvidence;
+import dev.quorate.change.identity.ClusterRecord;
+import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.session.advice.Action;
+import dev.quorate.session.advice.Advice;
+import dev.quorate.session.advice.AdviceText;
+import dev.quorate.session.health.Cause;
+import dev.quorate.session.health.ClusterCondition;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Rules for members that belong to different clusters. */
+final class SplitRules {
+    private SplitRules() {}
+
+    /**
+     * A pod has lost its data and begun again as a cluster of one, as the first node of kubeadm does. It has the old IDs and a quorum
+     * of its own, and its API server soon raises its revision. So the other members look like the broken ones.
+     */
+    static Optional<Verdict> startedAlone(ClusterEvidence evidence) {
+        List<MemberEvidence> joined = evidence.members().stream()
+                .filter(member -> !evidence.history().outsiders().contains(member.name()))
+                .toList();
+        List<MemberEvidence> alone =
+                joined.stream().filter(member -> member.custody().alone()).toList();
+        List<MemberEvidence> others =
+                joined.stream().filter(member -> !member.custody().alone()).toList();
+        if (alone.isEmpty() || joined.size() < 2) {
+            return Optional.empty();
+        }
+        List<Cause> causes = alone.stream()
+                .map(member -> Cause.fact(
+                        Cause.Kind.STARTED_ALONE,
+                        member.name(),
+                        "it has lost its data, and has begun again as a cluster of its own"))
+                .toList();
+        if (others.stream().filter(SplitRules::runs).count() < Quorum.majorityOf(joined.size())) {
+            return fromOtherData(evidence, others, causes);
+        }
+        // If it answers, that is a split. If other members need a repair too, the cluster is degraded in the usual way.
+        boolean onlyFault = alone.stream().allMatch(member -> evidence.conditionOf(member) == MemberCondition.STOPPED)
+                && others.stream().allMatch(member -> evidence.conditionOf(member) == MemberCondition.SERVES);
+        return onlyFault
+                ? Verdict.of(
+                        ClusterCondition.DEGRADED,
+                        causes,
+                        new MemberAdvice(evidence).rebuildEach(MemberEvidence.names(alone)))
+                : Optional.empty();
+    }
+
+    private static boolean runs(MemberEvidence member) {
+        return member.state().filter(MemberState::healthy).isPresent()
+                || (member.host()
+                                .filter(host -> host.service() == ServiceStatus.State.RUNNING)
+                                .isPresent()
+                        && member.data().filter(DataDirectory::startable).isPresent());
+    }
+
+    private static Optional<Verdict> fromOtherData(
+            ClusterEvidence evidence, List<MemberEvidence> others, List<Cause> causes) {
+        var rebuild = new RebuildAdvice(evidence);
+        List<MemberEvidence> withData =
+                others.stream().filter(member -> member.data().isPresent()).toList();
+        List<MemberEvidence> ranked =
+                DataDirectory.byKeptData(withData, member -> member.data().orElseThrow());
+        List<Advice> advice = new ArrayList<>(rebuild.startHosts());
+        if (ranked.isEmpty()) {
+            advice.add(rebuild.restore().orElseGet(() -> evidence.advise(Action.LIST_SNAPSHOTS)));
+            return Verdict.of(ClusterCondition.DATA_LOST, causes, advice);
+        }
+        MemberEvidence best = ranked.getFirst();
+        advice.addAll(
+                rebuild.orRestore(rebuild.continueFrom(best.name()), best.data().orElseThrow()));
+        return Verdict.of(ClusterCondition.QUORUM_LOST, causes, advice);
+    }
+
+    /**
+     * Members that a recovery has excluded answer again. However many they are and whatever they have, the recovered cluster is the
+     * one to keep, also if it is down at the moment.
+     */
+    static Optional<Verdict> oldCluster(ClusterEvidence evidence) {
+        var sides = new ClusterSides(evidence);
+        Side old = sides.old();
+        if (old.members().isEmpty()) {
+            return Optional.empty();
+        }
+        ClusterRecord record = evidence.history().record().orElseThrow();
+        String recovered = "recovered at %s: cluster %x: %s"
+                .formatted(
+                        AdviceText.time(record.since()),
+                        record.clusterId(),
+                        String.join(", ", new TreeSet<>(record.members().values())));
+        List<Advice> steps = new ArrayList<>(List.of(evidence.advise(Action.FENCE, old.names())));
+        if (sides.recoveredServes()) {
+            steps.addAll(new MemberAdvice(evidence)
+                    .rebuildEach(old.names().stream()
+                            .filter(record.outsiders()::contains)
+                            .toList()));
+        } else {
+            steps.add(evidence.advise(Action.DIAGNOSE_RECOVERED));
+        }
+        return Verdict.of(
+                ClusterCondition.SPLIT,
+                List.of(separate(recovered), separate("left out by that recovery: " + old.text())),
+                Advice.inOrder(steps));
+    }
+
+    static Optional<Verdict> separateClusters(ClusterEvidence evidence) {
+        List<Side> sides = new ClusterSides(evidence).all();
+        if (sides.size() < 2) {
+            return Optional.empty();
+        }
+        List<Side> others = sides.subList(1, sides.size());
+        List<Cause> causes = Stream.concat(
+                        sides.stream().map(Side::text), others.stream().map(side -> saveFirst(evidence, side)))
+                .map(SplitRules::separate)
+                .toList();
+        List<Advice> advice = new ArrayList<>(new MemberAdvice(evidence)
+                .rebuildEach(
+                        others.stream().flatMap(side -> side.names().stream()).toList()));
+
+        // The side that is usually kept may have started empty. If that is known, the data of the other side comes
+        // first.
+        Identity fullest = sides.stream()
+                .max(Comparator.comparingLong(Side::revision))
+                .orElseThrow()
+                .fullest();
+        long kept = sides.getFirst().revision();
+        if (RevisionRecord.isFarLess(kept, fullest.revision())) {
+            Advice fromFullest = new RebuildAdvice(evidence).continueFrom(fullest.member());
+            boolean fallen = evidence.highest()
+                    .filter(earlier -> RevisionRecord.isFarLess(kept, earlier.revision()))
+                    .isPresent();
+            if (fallen) {
+                advice.set(0, new RebuildAdvice(evidence).ifHostsGone(advice.getFirst()));
+            }
+            advice.add(fallen ? 0 : advice.size(), fromFullest);
+        }
+        return Verdict.of(ClusterCondition.SPLIT, causes, advice);
+    }
+
+    /** Writes that clients sent to the wrong side are easier to compare and copy from a snapshot than from a data directory. */
+    private static String saveFirst(ClusterEvidence evidence, Side side) {
+        EndpointEvidence at = evidence.endpoints().stream()
+                .filter(endpoint -> endpoint.cluster().equals(Optional.of(side.fullest())))
+                .findFirst()
+                .orElseThrow();
+        return "first save what only %s may have: snapshot save stray-%x.db --endpoints %s"
+                        .formatted(
+                                String.join(", ", side.names()),
+                                side.fullest().clusterId(),
+                                at.endpoint().text())
+                + (evidence.unknown().isPresent() ? "" : " --context " + evidence.cluster());
+    }
+
+    /** An endpoint answers for another cluster, but it is not known which side should be kept. */
+    static Optional<Verdict> foreignEndpoints(ClusterEvidence evidence) {
+        boolean split = evidence.records().retired()
+                || evidence.state().flatMap(ClusterState::split).isPresent();
+        return split ? Verdict.of(ClusterCondition.SPLIT, evidence.advise(Action.DIAGNOSE)) : Optional.empty();
+    }
+
+    private static Cause separate(String text) {
+        return Cause.fact(Cause.Kind.SEPARATE_CLUSTER, text);
+    }
+}

@@ -1,0 +1,18 @@
+package dev.quorate.change.evidence;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A recovery that was begun on this machine and is not complete.
+ *
+ * @param line that began it and, unless it is obsolete, continues it; without the name of the cluster
+ * @param age the time since it began
+ * @param phase according to the hosts that answer
+ * @param silent its members whose hosts do not answer
+ * @param holder the recovery that is running now, if any
+ *
+ */
+public record UnfinishedRecovery(
+        String line, Duration age, RecoveryPhase phase, List<String> silent, Optional<String> holder) {}

@@ -1,0 +1,65 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.change.evidence.ExpiredCertificate;
+import dev.quorate.change.evidence.KubernetesEvidence;
+import dev.quorate.change.kubernetes.ApiServers;
+import dev.quorate.change.kubernetes.NodeCertificates;
+import dev.quorate.change.node.NodeLayout;
+import dev.quorate.feature.rescue.recover.HostAnswers.Answer;
+import dev.quorate.model.spec.ClusterSpec;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Collects the {@link KubernetesEvidence} from the hosts. */
+record KubernetesProbe(Clock clock, Clock working) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    private record OnHost(boolean stopped, List<ExpiredCertificate> expired) {}
+
+    /** @param answering the members whose hosts answer */
+    KubernetesEvidence of(ClusterSpec cluster, List<NodeLayout> answering) throws InterruptedException {
+        if (!cluster.service().onHosts()) {
+            return KubernetesEvidence.NONE;
+        }
+        List<String> stopped = new ArrayList<>();
+        List<ExpiredCertificate> expired = new ArrayList<>();
+        Map<String, String> unread = new TreeMap<>();
+        try (var asked = HostAnswers.ask(answering, working, this::ask)) {
+            Map<String, Answer<OnHost>> answers = new TreeMap<>(asked.within(TIMEOUT));
+            answers.forEach((name, answer) -> {
+                if (answer.value().isEmpty()) {
+                    unread.put(name, answer.trouble());
+                    return;
+                }
+                if (answer.value().get().stopped()) {
+                    stopped.add(name);
+                }
+                expired.addAll(answer.value().get().expired());
+            });
+        }
+        return new KubernetesEvidence(
+                cluster.service().hasPods() ? Optional.of(cluster) : Optional.empty(), stopped, expired, unread);
+    }
+
+    private OnHost ask(NodeLayout layout) throws InterruptedException {
+        return new OnHost(
+                ApiServers.isStoppedOn(layout),
+                layout.node().isPod() ? expired(NodeCertificates.of(layout)) : List.of());
+    }
+
+    private List<ExpiredCertificate> expired(NodeCertificates node) {
+        return node.expiredAt(clock.instant()).stream()
+                .map(kind -> new ExpiredCertificate(
+                        node.member(),
+                        kind.certificate(node.folder()).toString(),
+                        node.get(kind).orElseThrow().validity().notAfter()))
+                .sorted(Comparator.comparing(ExpiredCertificate::name))
+                .toList();
+    }
+}

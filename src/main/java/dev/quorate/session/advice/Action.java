@@ -1,0 +1,140 @@
+package dev.quorate.session.advice;
+
+import java.util.Locale;
+
+/**
+ * Everything that a diagnosis can recommend. Each action has a command, which is empty if a person must act, and an effect. {@link
+ * AdviceText} explains the placeholders. The names are stable, because they appear in JSON.
+ */
+public enum Action {
+    // Find out more.
+    DIAGNOSE("recover{self}", "finds the cause and names the repair; changes nothing"),
+    DIAGNOSE_RECOVERED("recover{self}", "finds out why the recovered cluster does not serve"),
+    DIAGNOSE_SLOWLY("recover --command-timeout {0}{self}", "gives busy members more time"),
+    COMPARE_SLOWLY("recover --command-timeout {0}{self}", "gives the members more time to hash and compare their data"),
+    COMPARE_AS_ROOT(
+            "recover --user root{context}", "with authentication, only root can compare the data of the members"),
+    DIAGNOSE_OVER_SSH("recover{0}", "checks the hosts and their data by SSH"),
+    LOG_IN("recover --user root{context}", "asks for the password"),
+    EXPLAIN_CONTEXT("context explain", "shows where the endpoints come from"),
+    CHECK_HOSTS("host facts{context}", "{0}: check the network and the SSH settings in the cluster file"),
+    READ_LOGS("host logs --explain{1}{context}", "{0}"),
+    READ_LOGS_ON_HOST("", "{0}"),
+    SHOW_DRIFT("cluster drift{scope}", "shows the differences first"),
+    COMPARE_HASHES(
+            "endpoint hashkv --cluster --command-timeout 2m{context}",
+            "it is not known which member is wrong: rebuild one that differs from the majority with recover member; if there is no majority, restore a snapshot"),
+    LIST_SNAPSHOTS(
+            "snapshot list{context}",
+            "find a snapshot from before the loss, here or on the hosts, then run recover restore FILE"),
+    FETCH_SNAPSHOT(
+            "snapshot copy {member}:{context}",
+            "fetches the newest scheduled snapshot, saved {0}; then run recover again"),
+
+    // Only a person can do these.
+    WAIT("", "wait until it ends, then run recover again"),
+    NAME_ENDPOINTS(
+            "",
+            "wait if a member has just started; else, to check the other members, name endpoints that can be reached from here"),
+    START_HOSTS("", "start the hosts of {members}, then run recover again; {loss}{0}"),
+    START_ETCD("", "start etcd on the hosts of {members}, if their data is there"),
+    MOUNT_LOG(
+            "",
+            "check whether the disk with the write-ahead log of {members} is mounted; if not, mount it, then run cluster up{scope}; {loss}"),
+    FREE_DISK_SPACE("", "make room on the hosts of {members}, then cluster up{scope}; {loss}"),
+    FREE_DISK_SPACE_IN_TIME(
+            "", "make room on the hosts of {members}: etcd ends when it cannot begin the next file of its log"),
+    REPAIR_NETWORK(
+            "", "repair the network or firewall between {0} and {1}; members then catch up by themselves, and {loss}"),
+    CORRECT_CLOCK("", "correct the clock of {members}, for example with NTP"),
+    MAKE_READABLE("", "make the files of {members} readable, then run recover again"),
+    FOLLOW_LOG_REMEDY("", "{0}"),
+    FIX_FAILURE("", "fix the cause of that failure: {0}"),
+    REMOVE_OBSTACLE("", "for {members}: {0}; then run recover again"),
+    USE_OTHER_SYSTEM("", "{0}"),
+    START_AND_ADOPT(
+            "",
+            "if the cluster was built elsewhere: start etcd on the hosts of {members}, connect to it, then run cluster adopt {0} --force"),
+    FORGET_REVISION("", "delete {0}"),
+    REPLACE_NODE("", "{0}"),
+    REBUILD_NODES(
+            "",
+            "build new nodes with 'kubeadm init' and the old /etc/kubernetes/pki, run '{0}', then 'recover restore FILE'"),
+
+    // Repair members.
+    CREATE_CLUSTER("cluster up{scope}", "builds the cluster on its hosts"),
+    FINISH_CREATION("cluster up{scope}", "finishes building the cluster; with other data, it builds an empty cluster"),
+    START_MEMBERS("cluster up{scope}", "starts what is stopped{0}; {loss}"),
+    CONFIGURE_MEMBERS(
+            "cluster up{scope}",
+            "writes the files of {members} as the cluster file says and starts etcd again; {loss}"),
+    REPAIR_OWNER(
+            "host exec --hosts {member} --sudo {0}{context}",
+            "another user owns data of {members}; {loss}; then run recover again"),
+    REPLACE_MEMBER("member replace {member}{scope}", "{0}copies the data of the others; {loss}"),
+    REPLACE_HOST("member replace {member}{scope} --host ADDRESS", "moves {members} to a new host; {loss}"),
+    REBUILD_MEMBER("recover member {member}{scope}", "copies the data of the majority; {loss}"),
+    REMOVE_MEMBER("member remove {member}{context}", "{0}; {loss}"),
+    MOVE_LEADER("move-leader {member}{context}", "{loss}; then check the disk of {0}"),
+    UPGRADE("cluster upgrade {0}{scope}", "restarts the other members with that version, one at a time; {loss}"),
+    DOWNGRADE("cluster downgrade {0}{scope}", "restarts the other members with that version, one at a time; {loss}"),
+
+    // Repair the cluster.
+    RECOVER_SPACE("space recover{context}", "compacts and defragments; {loss}"),
+    DISARM_ALARM("alarm disarm{context}", "all members have the same data now; {loss}"),
+    RESET_PASSWORD("recover auth{scope}", "sets a new one; {loss}"),
+    INSTALL_CERTIFICATES("recover certificates{scope}{0}", "puts valid certificates and their CA on all hosts; {loss}"),
+    RENEW_WITH_KUBEADM("recover certificates{scope}{0}", "renews them with kubeadm on each node; {loss}"),
+    START_API_SERVERS("kube restart{scope}", "starts the API servers again; {loss}"),
+    FENCE(
+            "recover fence{scope}",
+            "stops the old cluster and saves its data as a snapshot, with the writes that only it has"),
+    REVERT_KEYS(
+            "kv revert {0}{context}{1}",
+            "shows the keys and writes them again; apart from later changes with that prefix, {loss}"),
+    RESTORE_NAMESPACE("kube restore --namespace {0}{context}", "shows its objects and writes them again; {loss}"),
+
+    // Give the cluster other data.
+    FORCE_NEW_CLUSTER("recover force-new-cluster{scope}{0}", "continues from {members}{1}; {loss}{2}"),
+    FORCE_FROM_MEMBER("recover force-new-cluster{scope} --from {member}{0}", "{1}; {loss}"),
+    RESTORE("recover restore {0}{scope}{1}", "{loss}"),
+    RESTORE_OTHER("recover restore FILE{scope}{0}", "{1}; {loss}"),
+    RESTORE_ON_NEW_HOSTS("recover restore {0}{scope}{1}", "builds the cluster on new hosts; {loss}{2}"),
+    CONTINUE_RECOVERY("{0}{scope}{2}", "{1}; {loss}"),
+    COMPLETE_IN_PLACE("{0}{scope}", "{1}"),
+    ABORT_RECOVERY("recover abort{scope}", "gives it up, and puts the old data back unless a majority has the new");
+
+    private final String command;
+    private final String effect;
+
+    Action(String command, String effect) {
+        this.command = command;
+        this.effect = effect;
+    }
+
+    /** For programs: {@code start-hosts}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether it can be recommended although only the endpoints were asked. */
+    public boolean endpointsSuffice() {
+        return this == NAME_ENDPOINTS || this == RECOVER_SPACE;
+    }
+
+    boolean isManual() {
+        return command.isEmpty();
+    }
+
+    boolean needsClusterFile() {
+        return command.contains("{scope}");
+    }
+
+    String command() {
+        return command;
+    }
+
+    String effect() {
+        return effect;
+    }
+}

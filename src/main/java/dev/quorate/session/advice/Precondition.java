@@ -1,0 +1,48 @@
+package dev.quorate.session.advice;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Something that Quorate cannot check, and that a person must confirm before an action. */
+public record Precondition(Kind kind, List<String> members) {
+    public Precondition {
+        members = List.copyOf(members);
+    }
+
+    /** What must be confirmed. The names are stable, because they appear in JSON. */
+    public enum Kind {
+        HOSTS_GONE("the hosts of {members} are gone for good", Action.START_HOSTS),
+        LOG_GONE("the write-ahead log of {members} is gone for good", Action.MOUNT_LOG),
+        MEMBER_GONE("{members} will not be started", Action.START_ETCD),
+        PASSWORD_LOST("the password of root is lost", null),
+        DELETED_BY_MISTAKE("that was a mistake", null),
+        RESET_ON_PURPOSE("the data was reset on purpose", null),
+        CREATION_INTERRUPTED("an interrupted cluster up left the data", null),
+        RECOVERY_WANTED("you still want the recovery", null),
+        RECOVERY_UNWANTED("you no longer want the recovery", null),
+        CAUSE_FIXED("the cause of its failure is fixed", null);
+
+        private final String text;
+        private final @Nullable Action otherwise;
+
+        Kind(String text, @Nullable Action otherwise) {
+            this.text = text;
+            this.otherwise = otherwise;
+        }
+
+        public String id() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        String text() {
+            return text;
+        }
+
+        /** The action that loses nothing and helps if the precondition is false. */
+        Optional<Action> otherwise() {
+            return Optional.ofNullable(otherwise);
+        }
+    }
+}
