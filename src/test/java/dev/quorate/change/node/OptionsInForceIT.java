@@ -1,7 +1,6 @@
 package dev.quorate.change.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -53,7 +52,7 @@ class OptionsInForceIT {
     @ParameterizedTest
     @MethodSource("formsOfVersions")
     void aMemberRunsWithTheOptionsOfItsClusterFile(String version, Form form) throws Exception {
-        assumeTrue(EtcdBinaries.has(version), "no etcd " + version);
+        EtcdBinaries.require(version);
         ClusterSpec spec = spec(version, form);
 
         JsonNode inForce = inForce(spec);

@@ -1,7 +1,6 @@
 package dev.quorate.model.nodeconfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.testing.etcd.EtcdBinaries;
@@ -26,7 +25,7 @@ class EtcdHelpIT {
     @ParameterizedTest
     @ValueSource(strings = {"3.4.23", "3.5.16", "3.5.30", "3.6.16", "3.7.3"})
     void theListHasTheOptionsThatEtcdHas(String version) throws IOException {
-        assumeTrue(EtcdBinaries.has(version), "no etcd " + version);
+        EtcdBinaries.require(version);
         EtcdVersion etcd = EtcdVersion.parse(version).orElseThrow();
         String help = answer(version, "--help");
         Set<String> listed = new TreeSet<>(Setting.all().stream()

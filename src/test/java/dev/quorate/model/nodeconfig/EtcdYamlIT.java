@@ -1,7 +1,6 @@
 package dev.quorate.model.nodeconfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.testing.etcd.EtcdBinaries;
@@ -97,7 +96,7 @@ class EtcdYamlIT {
     @ParameterizedTest
     @ValueSource(strings = {"3.4.23", "3.5.30", "3.6.16", "3.7.3"})
     void etcdRefusesWhatWeSayItRefuses(String version) throws Exception {
-        assumeTrue(EtcdBinaries.has(version), "no etcd " + version);
+        EtcdBinaries.require(version);
         List<String> differences = new ArrayList<>();
         for (String line : LINES) {
             boolean refused = refusedByEtcd(version, line);
@@ -112,7 +111,7 @@ class EtcdYamlIT {
     @ParameterizedTest
     @ValueSource(strings = {"3.4.23", "3.7.3"})
     void etcdMakesNothingOfNumbersWithoutEnd(String version) throws Exception {
-        assumeTrue(EtcdBinaries.has(version), "no etcd " + version);
+        EtcdBinaries.require(version);
         for (String line : NOT_CONVERTED) {
             assertThat(complaint(version, line)).as(line).contains("unsupported value");
             assertThat(refusedByUs(version, line)).as(line).isTrue();

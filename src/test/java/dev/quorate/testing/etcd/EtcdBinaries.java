@@ -28,6 +28,12 @@ public final class EtcdBinaries {
         return Files.isExecutable(home().resolve(version).resolve("etcd"));
     }
 
+    /** Skips the test if there is no etcd of {@code version}. */
+    public static String require(String version) {
+        etcd(version);
+        return version;
+    }
+
     public static Path etcdctl(String version) {
         return program(version, "etcdctl");
     }
@@ -40,7 +46,8 @@ public final class EtcdBinaries {
     private static Path program(String version, String name) {
         Path program = home().resolve(version).resolve(name);
         if (!Files.isExecutable(program)) {
-            throw new TestAbortedException("there is no " + name + " " + version + " (see scripts/fetch-etcd)");
+            throw new TestAbortedException(
+                    "there is no " + (has(version) ? name : "etcd") + " " + version + " (see scripts/fetch-etcd)");
         }
         return program;
     }

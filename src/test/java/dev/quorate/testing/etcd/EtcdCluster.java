@@ -162,8 +162,12 @@ public final class EtcdCluster implements AutoCloseable {
         servers.forEach(EtcdServer::awaitVersions);
     }
 
+    /** May be called again, as by the clean-up of a later test that was skipped before it had a cluster of its own. */
     @Override
     public void close() {
+        if (!Files.exists(directory)) {
+            return;
+        }
         servers.forEach(EtcdServer::close);
         joining.forEach(EtcdServer::close);
         try (Stream<Path> files = Files.walk(directory)) {

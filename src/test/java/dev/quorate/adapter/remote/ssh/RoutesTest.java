@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.testing.Tools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,6 +88,7 @@ class RoutesTest {
 
     @Test
     void theFirstValueFoundCountsAndIdentitiesAddUp() throws Exception {
+        Tools.require("ssh");
         config(
                 "Host !secret *",
                 "User first",
@@ -157,7 +159,7 @@ class RoutesTest {
     }
 
     private Routes routes() {
-        return new Routes(Map.of("HOME", home.toString()));
+        return new Routes(Map.of("HOME", home.toString(), "PATH", System.getenv("PATH")));
     }
 
     private List<String> way(String word) throws InterruptedException {

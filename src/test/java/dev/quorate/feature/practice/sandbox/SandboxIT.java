@@ -128,7 +128,7 @@ class SandboxIT {
     void runsTheVersionThatIsAskedForElseTheNewest() throws Exception {
         SandboxConsole all = new SandboxConsole(
                 home, Map.of("HOME", UserHome.of(System.getenv()).toString()));
-        String newest = EtcdBinaries.V3_7;
+        String newest = EtcdBinaries.require(EtcdBinaries.V3_7);
 
         all.run("sandbox", "up", "--members", "1", "--etcd-version", EtcdBinaries.V3_4);
         assertThat(version()).isEqualTo(EtcdBinaries.V3_4);
