@@ -120,11 +120,9 @@ public final class OperationRunner {
                 operation.name(),
                 tools.clock(),
                 () -> runAlone(line, cluster, operation, timestamp, control));
-        Optional<OperatorException> difference = ReturnedData.difference(report, cluster.home(), tools.clock());
+        ReturnedData returned = ReturnedData.after(report, cluster.home(), tools.clock());
         operation.done(line, cluster, report);
-        if (difference.isPresent()) {
-            throw difference.get();
-        }
+        returned.report(line::note);
         report.requireClear();
         return report;
     }
@@ -208,9 +206,18 @@ public final class OperationRunner {
     /**
      * Runs {@code operation} without asking. Hosts that cannot be worked on are left out if the operation does not need
      * them; the report lists them.
+     *
+     * @throws OperatorException if a step fails, or if a member was started with old data that differs from the others'
      */
     public PlanReport change(KnownCluster cluster, ClusterOperation operation, PlanListener listener) {
-        return change(cluster, operation, tools.timestamp(), new Dialogue(listener, PlanQuestions.NONE), Control.NONE);
+        PlanReport report =
+                change(cluster, operation, tools.timestamp(), new Dialogue(listener, PlanQuestions.NONE), Control.NONE);
+        try {
+            ReturnedData.after(report, cluster.home(), tools.clock()).report(listener::warned);
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
+        return report;
     }
 
     private PlanReport change(

@@ -8,43 +8,89 @@ import dev.quorate.change.journal.SeenDiagnosis;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.step.member.ReturningStep;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.UncomparedMember;
 import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
-/** Compares the members after one has come back with its old data. A value that changed on its disk shows in nothing but the hash. */
-final class ReturnedData {
+/**
+ * Compares the members after one has come back with its old data. A value that changed on its disk shows in nothing but the hash.
+ *
+ * @param difference describes the hashes if the members have different data
+ * @param uncompared the members that have come back and could not be compared
+ */
+record ReturnedData(Optional<String> difference, List<UncomparedMember> uncompared) {
 
-    private ReturnedData() {}
-
-    /**
-     * The failure to report if the plan has started such a member, and the members have different data. Members that do not report
-     * their hash in time are not compared.
-     */
-    static Optional<OperatorException> difference(PlanReport report, ClusterHome home, Clock clock)
-            throws InterruptedException {
-        Optional<RunningCluster> cluster = report.outcomes().stream()
-                .flatMap(outcome -> ReturningStep.clusterOf(outcome.step()).stream())
-                .findFirst();
-        if (cluster.isEmpty()) {
-            return Optional.empty();
+    /** Compares the members if the plan of {@code report} has started one with its old data. */
+    static ReturnedData after(PlanReport report, ClusterHome home, Clock clock) throws InterruptedException {
+        Map<String, RunningCluster> returned = new LinkedHashMap<>();
+        for (StepOutcome outcome : report.outcomes()) {
+            ReturningStep.clusterOf(outcome.step())
+                    .ifPresent(cluster -> returned.put(outcome.step().target(), cluster));
         }
-        try (EtcdClient client = cluster.get().connect()) {
+        if (returned.isEmpty()) {
+            return new ReturnedData(Optional.empty(), List.of());
+        }
+        try (EtcdClient client = returned.values().iterator().next().connect()) {
             if (!(ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state)) {
-                return Optional.empty();
+                return unanswered(returned.keySet());
             }
             MemberHashes hashes = MemberHashes.of(client, state.members(), RunningCluster.LONGEST_LOOK);
-            if (!hashes.differ()) {
-                return Optional.empty();
+            ReturnedData found = of(hashes, state, returned.keySet());
+            if (found.difference.isPresent()) {
+                SeenDiagnosis.add(home, state, ClusterCondition.CORRUPT, clock.instant());
             }
-            SeenDiagnosis.add(home, state, ClusterCondition.CORRUPT, clock.instant());
-            return Optional.of(OperatorException.of(
+            return found;
+        }
+    }
+
+    /** It does not matter here if a member that has not come back was left out of the comparison. */
+    static ReturnedData of(MemberHashes hashes, ClusterState state, Set<String> returned) {
+        return switch (hashes.verdict()) {
+            case HashVerdict.Same _ -> new ReturnedData(Optional.empty(), List.of());
+            case HashVerdict.Different _ -> new ReturnedData(Optional.of(hashes.text(state.members())), List.of());
+            case HashVerdict.NotCompared(List<UncomparedMember> members) ->
+                new ReturnedData(
+                        Optional.empty(),
+                        members.stream()
+                                .filter(member -> returned.contains(member.name()))
+                                .toList());
+        };
+    }
+
+    private static ReturnedData unanswered(Set<String> returned) {
+        return new ReturnedData(
+                Optional.empty(),
+                returned.stream()
+                        .map(name -> new UncomparedMember(name, UncomparedMember.Reason.NOT_SERVING, "not answering"))
+                        .toList());
+    }
+
+    /**
+     * Passes a warning to {@code note} if a member was not compared. That is not a failure: the member was started as requested.
+     *
+     * @throws OperatorException if the members have different data
+     */
+    void report(Consumer<String> note) {
+        if (difference.isPresent()) {
+            throw OperatorException.of(
                     ExitCode.ERROR,
-                    "the members run, but their data differs: " + hashes.text(state.members()),
-                    "run recover to see which ones to rebuild"));
+                    "the members run, but their data differs: " + difference.get(),
+                    "run recover to see which ones to rebuild");
+        }
+        if (!uncompared.isEmpty()) {
+            note.accept("warning: could not compare the data of %s with the other members; run recover to compare it"
+                    .formatted(UncomparedMember.text(uncompared)));
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.identity.ClusterRecord;
 import dev.quorate.change.identity.LeftOutMember;
@@ -27,7 +28,8 @@ import java.util.function.Supplier;
 
 /**
  * Stops a member that a recovery has left out, and keeps it from starting at boot: with others it would form the old cluster again.
- * Its data stays where it is. A host that cannot be inspected is a warning, as it is usually gone for good.
+ * Its data stays where it is. A host that cannot be inspected is only a warning, as it is usually gone for good, unless
+ * clients can still connect to its member.
  */
 public final class FenceMember implements Step {
     public static final String TITLE = "fence old member";
@@ -42,14 +44,23 @@ public final class FenceMember implements Step {
 
     /** @param record of the recovered cluster, once there is one */
     public FenceMember(OperationContext cluster, LeftOutMember member, Supplier<Optional<ClusterRecord>> record) {
+        this(member, nodeOf(member, cluster), cluster::etcd, record);
+    }
+
+    FenceMember(
+            LeftOutMember member, Node node, Supplier<RunningCluster> etcd, Supplier<Optional<ClusterRecord>> record) {
+        this.member = member;
+        this.node = node;
+        this.etcd = etcd;
+        this.record = record;
+    }
+
+    private static Node nodeOf(LeftOutMember member, OperationContext cluster) {
         NodeSpec host = cluster.spec()
                 .member(member.name())
                 .filter(known -> known.address().equals(member.address()))
                 .orElseGet(() -> NodeSpec.of(member.name(), member.address()));
-        this.member = member;
-        this.node = cluster.layout(host, MemberSettings.State.NEW).node();
-        this.etcd = cluster::etcd;
-        this.record = record;
+        return cluster.layout(host, MemberSettings.State.NEW).node();
     }
 
     /** Fences {@code members} by the record of this machine. */
@@ -102,36 +113,70 @@ public final class FenceMember implements Step {
             reached = true;
             return state;
         } catch (OperatorException e) {
-            return StepState.done(
-                    "left out",
-                    List.of("it is not fenced; if its host comes back, run 'recover fence': "
-                            + e.failure().what()));
+            return uninspected(e.failure());
         }
     }
 
-    /** Stopping the service does not end an etcd that somebody has started by hand. */
-    private StepState stopped() {
+    /** What is at the member's client port. */
+    private enum ClientPort {
+        CLOSED,
+        /** It accepts connections, but does not say who it is. */
+        UNIDENTIFIED,
+        OLD_MEMBER,
+        OTHER_MEMBER
+    }
+
+    private ClientPort clientPort() {
         Endpoint endpoint = new Endpoint(member.endpoint());
         try (EtcdClient client = etcd.get().connect()) {
-            return client.listens(endpoint) ? listening(client.at(endpoint)) : StepState.done("fenced");
+            return client.listens(endpoint) ? identify(client.at(endpoint)) : ClientPort.CLOSED;
         }
     }
 
-    /** Silence is only a warning, as a proxy accepts connections without a member behind it. */
-    private StepState listening(EtcdClient client) {
+    private ClientPort identify(EtcdClient client) {
         try {
             ResponseHeader sender = client.membership().list(false).header();
-            return isOld(sender.clusterId(), sender.memberId())
-                    ? StepState.blocked(
-                            "%s still answers at %s for the old cluster, although its service is stopped"
-                                    .formatted(member.name(), member.endpoint()),
-                            "end the etcd process on its host, then run 'recover fence'")
-                    : StepState.done("fenced");
+            if (record.get().isEmpty()) {
+                return ClientPort.UNIDENTIFIED;
+            }
+            return isOld(sender.clusterId(), sender.memberId()) ? ClientPort.OLD_MEMBER : ClientPort.OTHER_MEMBER;
         } catch (OperatorException e) {
-            return StepState.done(
-                    "its service is stopped",
-                    List.of(member.endpoint() + " still accepts connections; if that is an etcd, end its process"));
+            return ClientPort.UNIDENTIFIED;
         }
+    }
+
+    /** A failed login does not show that a host is off. Its client port shows whether the member can do harm now. */
+    private StepState uninspected(Failure why) {
+        return switch (clientPort()) {
+            case CLOSED, OTHER_MEMBER ->
+                StepState.done(
+                        "left out",
+                        List.of("it is not fenced; if its host comes back, run 'recover fence': " + why.what()));
+            case OLD_MEMBER, UNIDENTIFIED ->
+                StepState.blocked(
+                        "clients can still connect to %s at %s, and its host could not be fenced: %s"
+                                .formatted(member.name(), member.endpoint(), why.what()),
+                        "stop and disable etcd on that host, or power it off; then run this command again");
+        };
+    }
+
+    /**
+     * Stopping the service does not end an etcd that somebody has started by hand. Silence is only a warning here, as a proxy
+     * accepts connections without a member behind it.
+     */
+    private StepState stopped() {
+        return switch (clientPort()) {
+            case CLOSED, OTHER_MEMBER -> StepState.done("fenced");
+            case OLD_MEMBER ->
+                StepState.blocked(
+                        "%s still answers at %s for the old cluster, although its service is stopped"
+                                .formatted(member.name(), member.endpoint()),
+                        "end the etcd process on its host, then run 'recover fence'");
+            case UNIDENTIFIED ->
+                StepState.done(
+                        "its service is stopped",
+                        List.of(member.endpoint() + " still accepts connections; if that is an etcd, end its process"));
+        };
     }
 
     private boolean isOld(long clusterId, long memberId) {

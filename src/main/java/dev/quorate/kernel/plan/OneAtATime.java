@@ -51,4 +51,9 @@ final class OneAtATime implements PlanListener {
     public synchronized void planFinished(PlanReport report, Duration took) {
         listeners.forEach(listener -> listener.planFinished(report, took));
     }
+
+    @Override
+    public synchronized void warned(String warning) {
+        listeners.forEach(listener -> listener.warned(warning));
+    }
 }

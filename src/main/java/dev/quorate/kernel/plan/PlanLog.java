@@ -17,6 +17,11 @@ public final class PlanLog implements PlanListener {
     }
 
     @Override
+    public void warned(String warning) {
+        lines.accept(warning);
+    }
+
+    @Override
     public void stageFinished(Stage stage, List<StepOutcome> outcomes, Duration took) {
         List<String> changed = outcomes.stream()
                 .filter(StepOutcome::changed)

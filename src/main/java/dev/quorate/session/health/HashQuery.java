@@ -113,11 +113,12 @@ final class HashQuery {
             round = askAgain(revision, deadline);
         }
         Map<Endpoint, Integer> hashes = comparable(round, deadline);
-        return new MemberHashes(
-                round.common().map(History::revision).orElse(revision),
-                hashes,
-                RevisionGap.of(client, asked),
-                uncompared);
+        RevisionGap gap = RevisionGap.of(client, asked, endpoint -> {
+            if (hashes.containsKey(endpoint)) {
+                skip(name(endpoint), Reason.FAILED, "it has a lower revision, and a linearizable read failed");
+            }
+        });
+        return new MemberHashes(round.common().map(History::revision).orElse(revision), hashes, gap, uncompared);
     }
 
     private Round ask(long revision, Duration deadline) throws InterruptedException {

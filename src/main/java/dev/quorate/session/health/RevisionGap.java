@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -25,15 +26,16 @@ import java.util.function.Predicate;
 public record RevisionGap(long newest, Map<Endpoint, Long> behind, int members) {
     public static final RevisionGap NONE = new RevisionGap(0, Map.of(), 0);
 
-    private static final Duration DEADLINE = Duration.ofSeconds(2);
+    private static final Duration DEADLINE = Duration.ofSeconds(5);
 
     /**
-     * Tells a gap from mere lag by a linearizable read, which includes every write that any member had applied before it. Members
-     * that fail it are not counted as behind.
+     * Tells a gap from mere lag by a linearizable read, which includes every write that any member had applied before it.
      *
      * @param members each member once
+     * @param unconfirmed receives each member that has a lower revision and does not answer that read
      */
-    static RevisionGap of(EtcdClient client, Map<Endpoint, EndpointStatus> members) throws InterruptedException {
+    static RevisionGap of(EtcdClient client, Map<Endpoint, EndpointStatus> members, Consumer<Endpoint> unconfirmed)
+            throws InterruptedException {
         ResponseHeader newest = members.values().stream()
                 .map(EndpointStatus::header)
                 .max(Comparator.comparingLong(ResponseHeader::revision))
@@ -53,6 +55,7 @@ public record RevisionGap(long newest, Map<Endpoint, Long> behind, int members) 
                 endpoint ->
                         client.at(endpoint).keys().range(RangeRequest.HEALTH).header())) {
             reply.value().filter(older).ifPresent(header -> behind.put(reply.endpoint(), header.revision()));
+            reply.failure().ifPresent(_ -> unconfirmed.accept(reply.endpoint()));
         }
         return new RevisionGap(newest.revision(), behind, members.size());
     }

@@ -10,6 +10,7 @@ import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.testing.LocalCluster;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -32,9 +33,13 @@ class RevisionGapIT {
                         .header()
                         .revision();
 
-                RevisionGap lag = RevisionGap.of(client, Map.of(first, at(written, lagging), second, lagging));
-                RevisionGap gap = RevisionGap.of(client, Map.of(first, at(written + 1, lagging), second, lagging));
+                List<Endpoint> unconfirmed = new ArrayList<>();
+                RevisionGap lag =
+                        RevisionGap.of(client, Map.of(first, at(written, lagging), second, lagging), unconfirmed::add);
+                RevisionGap gap = RevisionGap.of(
+                        client, Map.of(first, at(written + 1, lagging), second, lagging), unconfirmed::add);
 
+                assertThat(unconfirmed).isEmpty();
                 assertThat(lag.exists()).isFalse();
                 assertThat(gap.behind()).isEqualTo(Map.of(second, written));
             }

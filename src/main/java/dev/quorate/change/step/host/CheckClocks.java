@@ -54,7 +54,11 @@ public record CheckClocks(String cluster, List<Host> hosts, Clock clock) impleme
         if (!far.isEmpty()) {
             return StepState.blocked(String.join("; ", far), "correct the clocks there, for example with NTP");
         }
-        return StepState.done("%d ms apart".formatted(spread.toMillis()), further(ahead, WORTH_A_WARNING));
+        List<String> warnings = further(ahead, WORTH_A_WARNING);
+        hosts.stream()
+                .filter(host -> !ahead.containsKey(host.name()))
+                .forEach(host -> warnings.add("the clock of %s could not be read".formatted(host.name())));
+        return StepState.done(ahead.isEmpty() ? "not checked" : "%d ms apart".formatted(spread.toMillis()), warnings);
     }
 
     /**

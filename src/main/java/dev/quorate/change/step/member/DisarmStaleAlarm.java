@@ -2,13 +2,13 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +21,11 @@ import java.util.List;
  */
 public record DisarmStaleAlarm(String replaced, RunningCluster cluster) implements Step {
 
-    /** Each member reads its whole database. */
+    /** For a small database. A repair should not fail because a host is busy. */
     private static final Duration TO_HASH = Duration.ofMinutes(2);
+
+    private static final StepState NEEDED =
+            StepState.needed("it stops writes; it is disarmed if all members then have the same data");
 
     @Override
     public StepLabel label() {
@@ -31,35 +34,41 @@ public record DisarmStaleAlarm(String replaced, RunningCluster cluster) implemen
 
     @Override
     public StepState inspect() throws InterruptedException {
-        try (EtcdClient client = connect()) {
+        try (EtcdClient client = cluster.connect()) {
             if (!(ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state)) {
-                return StepState.done();
+                return StepState.done("not checked", List.of("the alarms were not checked: no member answers"));
             }
             boolean named = state.members().stream()
                     .filter(member -> member.name().equals(replaced))
                     .flatMap(member -> state.alarmsOf(member).stream())
                     .anyMatch(alarm -> alarm.type() == Alarm.Type.CORRUPT);
-            return named || (!stale(state).isEmpty() && agree(client, state))
-                    ? StepState.needed("it stops writes; it is disarmed if all members then have the same data")
-                    : StepState.done();
+            if (named) {
+                return NEEDED;
+            }
+            return stale(state).isEmpty() ? StepState.done() : unlessDifferent(compare(client, state));
         }
+    }
+
+    private static StepState unlessDifferent(HashVerdict verdict) {
+        String stays = "the alarm CORRUPT stays raised, because ";
+        return switch (verdict) {
+            case HashVerdict.Same _ -> NEEDED;
+            case HashVerdict.Different _ -> StepState.done("", List.of(stays + "the members have different data"));
+            case HashVerdict.NotCompared unknown ->
+                StepState.done("", List.of(stays + "not all members were compared: " + unknown.text()));
+        };
     }
 
     @Override
     public void apply() throws InterruptedException {
-        try (EtcdClient client = connect()) {
+        try (EtcdClient client = cluster.connect()) {
             ClusterState state = RunningCluster.look(client);
-            if (!stale(state).isEmpty() && agree(client, state)) {
+            if (!stale(state).isEmpty() && compare(client, state) instanceof HashVerdict.Same) {
                 stale(state).forEach(client.maintenance()::disarm);
                 cluster.patience()
                         .until(() -> stale(RunningCluster.look(client)).isEmpty());
             }
         }
-    }
-
-    private EtcdClient connect() {
-        var patient = new EtcdSettings.Timeouts(cluster.settings().timeouts().dial(), TO_HASH);
-        return cluster.clients().connect(cluster.settings().withTimeouts(patient));
     }
 
     /** The alarms that name no present member. */
@@ -71,8 +80,7 @@ public record DisarmStaleAlarm(String replaced, RunningCluster cluster) implemen
                 .toList();
     }
 
-    private static boolean agree(EtcdClient client, ClusterState state) throws InterruptedException {
-        MemberHashes found = MemberHashes.of(client, state.members(), TO_HASH);
-        return !found.differ() && found.hashes().size() == state.members().size();
+    private static HashVerdict compare(EtcdClient client, ClusterState state) throws InterruptedException {
+        return MemberHashes.of(client, state.members(), TO_HASH).verdict();
     }
 }

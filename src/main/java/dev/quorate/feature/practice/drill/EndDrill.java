@@ -1,6 +1,7 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
@@ -13,12 +14,16 @@ import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.RemovalStages;
+import dev.quorate.change.step.member.ReturningStep;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +58,11 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
                 List.of(Stage.parallel(drill.cluster().current(), DrillRules::checkInPlace)),
                 disaster.undo(drill),
                 List.of(
-                        Stage.parallel(OperationContext.nodes(drill.cluster().current()), node -> start(drill, node)),
+                        Stage.parallel(
+                                OperationContext.nodes(drill.cluster().current()),
+                                node -> new StartIfStopped(
+                                        node,
+                                        new StartMember(node, drill.cluster().etcd()))),
                         drill.awaitHealthy(),
                         disaster.alarm().map(type -> disarm(drill, type)).orElse(Stage.NONE),
                         drill.calling("delete keys", prefix, client -> DrillKeys.delete(client, prefix))),
@@ -61,13 +70,27 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
     }
 
     /** Unlike {@link StartMember}, this is not refused in a dry run, in which the data is still moved aside. */
-    private static Step start(DrillContext drill, Node node) {
-        return new DrillStep(
-                "start member",
-                node.name(),
-                "is stopped",
-                () -> node.state() != ServiceStatus.State.RUNNING,
-                () -> DrillStep.run(new StartMember(node, drill.cluster().etcd())));
+    private record StartIfStopped(Node node, StartMember start) implements ReturningStep {
+
+        @Override
+        public StepLabel label() {
+            return start.label();
+        }
+
+        @Override
+        public StepState inspect() throws InterruptedException {
+            return node.state() == ServiceStatus.State.RUNNING ? StepState.done() : StepState.needed("is stopped");
+        }
+
+        @Override
+        public void apply() throws InterruptedException {
+            DrillStep.run(start);
+        }
+
+        @Override
+        public Optional<RunningCluster> returnedTo() {
+            return start.returnedTo();
+        }
     }
 
     private static Stage disarm(DrillContext drill, Alarm.Type type) {
@@ -75,14 +98,25 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
             List<Alarm> raised = client.maintenance().alarms().alarms().stream()
                     .filter(alarm -> alarm.type() == type)
                     .toList();
-            if (type == Alarm.Type.CORRUPT
-                    && !raised.isEmpty()
-                    && MemberHashes.of(client, RunningCluster.look(client).members(), RunningCluster.LONGEST_LOOK)
-                            .differ()) {
-                throw OperatorException.of(ExitCode.ERROR, "the data of the members still differs");
+            if (type == Alarm.Type.CORRUPT && !raised.isEmpty()) {
+                requireSameData(client);
             }
             raised.forEach(client.maintenance()::disarm);
         });
+    }
+
+    private static void requireSameData(EtcdClient client) throws InterruptedException {
+        switch (MemberHashes.of(client, RunningCluster.look(client).members(), RunningCluster.LONGEST_LOOK)
+                .verdict()) {
+            case HashVerdict.Same _ -> {}
+            case HashVerdict.Different _ ->
+                throw OperatorException.of(ExitCode.ERROR, "the data of the members still differs");
+            case HashVerdict.NotCompared unknown ->
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "the alarm CORRUPT stays raised, because not all members were compared: " + unknown.text(),
+                        "run 'drill end' again");
+        }
     }
 
     /** The lost hosts that the cluster no longer uses. The repair could not remove etcd there, so a reboot would start it. */

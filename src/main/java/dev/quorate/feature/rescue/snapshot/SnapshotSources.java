@@ -10,6 +10,7 @@ import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
+import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
 import java.time.Duration;
 import java.util.HashMap;
@@ -63,17 +64,21 @@ final class SnapshotSources {
             throws InterruptedException {
         Map<Endpoint, EndpointStatus> members = new LinkedHashMap<>();
         sources.forEach(source -> members.put(source.endpoint(), source.status()));
-        MemberHashes hashes = MemberHashes.of(client, members, timeouts.command());
-        List<Endpoint> outvoted = hashes.outvoted();
-        outvoted.forEach(
-                endpoint -> note.accept("skipping " + endpoint + ": its data differs from that of the majority"));
-        if (hashes.differ()) {
-            note.accept(
-                    "warning: members have different data at revision " + hashes.differingRevision() + "; run recover");
-        }
-        return sources.stream()
-                .filter(source -> !outvoted.contains(source.endpoint()))
-                .toList();
+        return switch (MemberHashes.of(client, members, timeouts.command()).verdict()) {
+            case HashVerdict.Same _ -> sources;
+            case HashVerdict.NotCompared unknown -> {
+                note.accept("could not compare the data of " + unknown.text());
+                yield sources;
+            }
+            case HashVerdict.Different(long revision, List<Endpoint> outvoted) -> {
+                outvoted.forEach(endpoint ->
+                        note.accept("skipping " + endpoint + ": its data differs from that of the majority"));
+                note.accept("warning: members have different data at revision " + revision + "; run recover");
+                yield sources.stream()
+                        .filter(source -> !outvoted.contains(source.endpoint()))
+                        .toList();
+            }
+        };
     }
 
     private List<Reply<EndpointStatus>> replies() throws InterruptedException {

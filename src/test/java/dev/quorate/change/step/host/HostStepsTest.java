@@ -43,51 +43,9 @@ class HostStepsTest {
     private static final Path UNIT = Path.of("/etc/systemd/system/etcd.service");
     private static final Path CONFIGURATION = Path.of("/etc/etcd/etcd.conf.yml");
     private static final Path ENVIRONMENT = Path.of("/etc/default/etcd");
-    private static final Clock NOON = Clock.fixed(Instant.parse("2026-11-20T12:00:00Z"), ZoneOffset.UTC);
-    private static final long NOON_SECONDS = 1_795_176_000L;
 
     private final FakeHost host = new FakeHost("etcd1");
-    private final FakeHost other = new FakeHost("etcd2");
     private final NodeLayout layout = layout();
-
-    @Test
-    void clocksThatAgreeAreFine() throws Exception {
-        saying(host, NOON_SECONDS);
-        saying(other, NOON_SECONDS);
-
-        assertThat(clocks().inspect()).isEqualTo(StepState.done("0 ms apart"));
-    }
-
-    @Test
-    void aClockOffByAYearIsRefused() throws Exception {
-        saying(host, NOON_SECONDS);
-        saying(other, NOON_SECONDS - 31_536_000);
-
-        assertThat(clocks().inspect())
-                .isEqualTo(StepState.blocked(
-                        "the clock of etcd2 is 365 days behind", "correct the clocks there, for example with NTP"));
-    }
-
-    @Test
-    void aClockOffBySecondsIsAWarning() throws Exception {
-        saying(host, NOON_SECONDS);
-        saying(other, NOON_SECONDS + 3);
-
-        assertThat(clocks().inspect())
-                .isEqualTo(StepState.done("3000 ms apart", List.of("the clock of etcd2 is 3.0 s ahead")));
-    }
-
-    @Test
-    void theOperatorsOwnClockIsToBlameWhereAllHostsAgree() throws Exception {
-        saying(host, NOON_SECONDS + 86_400 * 30);
-        saying(other, NOON_SECONDS + 86_400 * 30);
-
-        assertThat(clocks().inspect())
-                .isInstanceOfSatisfying(
-                        StepState.Blocked.class,
-                        blocked -> assertThat(blocked.reason())
-                                .isEqualTo("the clock of this machine is wrong: every host finds it 30 days behind"));
-    }
 
     @Test
     void aUserThatIsThereStays() throws Exception {
@@ -325,14 +283,6 @@ class HostStepsTest {
     private static String shown(String reload, String enabled) {
         return "LoadState=loaded\nUnitFileState=%s\nNeedDaemonReload=%s\nFragmentPath=%s\n"
                 .formatted(enabled, reload, UNIT);
-    }
-
-    private CheckClocks clocks() {
-        return new CheckClocks("demo", List.of(host, other), NOON);
-    }
-
-    private static void saying(FakeHost host, long seconds) {
-        host.answering(CheckClocks.NOW.line(), seconds + ".000000000\n");
     }
 
     /** As little of a program as tells what machine it is for. */

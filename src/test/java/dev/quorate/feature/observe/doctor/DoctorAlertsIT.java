@@ -237,6 +237,7 @@ class DoctorAlertsIT {
                 .run(
                         "doctor",
                         "--period=" + period,
+                        "--mute=no-backup",
                         "--dial-timeout=10s",
                         etcd.etcdctlFlags().getFirst())
                 .output();

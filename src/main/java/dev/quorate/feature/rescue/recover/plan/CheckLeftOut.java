@@ -40,7 +40,11 @@ record CheckLeftOut(RunningCluster others, Set<String> names, int quorum) implem
         try (EtcdClient client = others.connect()) {
             return judge(ClusterProbe.look(client, LIMIT), client);
         } catch (OperatorException e) {
-            return unlessServing(List.of());
+            return StepState.done(
+                    "not checked",
+                    List.of(
+                            "could not check whether the excluded members still serve; make sure that they are stopped: "
+                                    + e.failure().what()));
         }
     }
 

@@ -1,14 +1,15 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.UncomparedMember;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,7 +20,7 @@ import java.util.List;
  * @param others the cluster, at the endpoints of the other members
  */
 record CheckMajority(String member, RunningCluster others) implements CheckStep {
-    /** Each member reads its whole database. */
+    /** For a small database. A rescue should not fail because a host is busy. */
     private static final Duration TO_HASH = Duration.ofMinutes(2);
 
     @Override
@@ -29,8 +30,7 @@ record CheckMajority(String member, RunningCluster others) implements CheckStep 
 
     @Override
     public StepState inspect() throws InterruptedException {
-        var patient = new EtcdSettings.Timeouts(others.settings().timeouts().dial(), TO_HASH);
-        try (EtcdClient client = others.clients().connect(others.settings().withTimeouts(patient))) {
+        try (EtcdClient client = others.connect()) {
             ClusterState all = others.afterElection(client);
             List<MemberState> voters = all.members().stream()
                     .filter(each -> each.votes() && !each.name().equals(member))
@@ -42,20 +42,30 @@ record CheckMajority(String member, RunningCluster others) implements CheckStep 
         }
     }
 
-    private StepState judge(MemberHashes found, List<MemberState> voters, int needed) {
+    StepState judge(MemberHashes found, List<MemberState> voters, int needed) {
         if (needed == 1 && voters.stream().anyMatch(MemberState::healthy)) {
             return StepState.done("the cluster has only one voting member");
         }
-        if (found.differ()) {
+        if (found.verdict() instanceof HashVerdict.Different) {
             return StepState.blocked(
                     "the other members differ, too; " + found.text(voters),
                     "run recover " + others.name()
                             + " to see which member is wrong; if several are, stop etcd on their hosts first");
         }
-        return found.hashes().size() < needed
-                ? StepState.blocked(
-                        "without %s, fewer than %d members report a hash of their data".formatted(member, needed),
-                        "run recover " + others.name() + " to see what to repair first")
-                : StepState.done(found.text(voters));
+        if (found.hashes().size() < needed) {
+            return StepState.blocked(
+                    "without %s, fewer than %d members report a hash of their data".formatted(member, needed),
+                    "run recover " + others.name() + " to see what to repair first");
+        }
+        // A member that does not serve cannot be the source of the copy.
+        List<UncomparedMember> serving = found.uncompared().stream()
+                .filter(other -> other.reason() != UncomparedMember.Reason.NOT_SERVING)
+                .toList();
+        return serving.isEmpty()
+                ? StepState.done(found.text(voters))
+                : StepState.blocked(
+                        "%s could receive the data of a member that was not compared: %s"
+                                .formatted(member, UncomparedMember.text(serving)),
+                        "run this command again; if the comparison fails again, stop etcd on that member's host first");
     }
 }

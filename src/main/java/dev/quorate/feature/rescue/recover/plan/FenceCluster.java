@@ -59,8 +59,7 @@ final class FenceCluster implements ClusterOperation {
                         Stage.of(new SaveStrayData(
                                 context.spec().name(),
                                 fences,
-                                context.home().directory().resolve("stray"))),
-                        Stage.of(new CheckFenced(context.etcd(), fences)));
+                                context.home().directory().resolve("stray"))));
     }
 
     @Override

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.kernel.plan.StepState;
@@ -42,6 +44,26 @@ class CheckLeftOutTest {
 
         members.answering(B, 2, 0, 9).answering(C, 3, 0, 9);
         assertThat(step("b", "c").inspect()).isInstanceOf(StepState.Done.class);
+    }
+
+    @Test
+    void doesNotClaimThatMembersAreStoppedIfItCannotAskThem() throws Exception {
+        RunningCluster usual = step().others();
+        RunningCluster unreadable = new RunningCluster(
+                "test",
+                _ -> {
+                    throw OperatorException.of(ExitCode.IO, "cannot read ca.crt");
+                },
+                usual.settings(),
+                usual.patience());
+
+        assertThat(new CheckLeftOut(unreadable, Set.of("b", "c"), 2).inspect())
+                .isInstanceOfSatisfying(
+                        StepState.Done.class,
+                        done -> assertThat(done.warnings())
+                                .singleElement()
+                                .asString()
+                                .contains("could not check", "ca.crt"));
     }
 
     private CheckLeftOut step(String... names) {

@@ -1,0 +1,91 @@
+package dev.quorate.change.stages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.identity.ClusterRecord;
+import dev.quorate.change.identity.LeftOutMember;
+import dev.quorate.change.node.RunningCluster;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.testing.FakeCluster;
+import dev.quorate.testing.TestNode;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Fencing a member whose host refuses the login. */
+class FenceMemberTest {
+
+    private static final String URL = "10.0.0.3:2379";
+    private static final long OLD_CLUSTER = 0xc1;
+
+    private final FakeCluster port = new FakeCluster(URL);
+
+    @Test
+    void aHostThatIsOffIsOnlyAWarning() throws Exception {
+        assertThat(inspect(OLD_CLUSTER))
+                .isInstanceOfSatisfying(
+                        StepState.Done.class,
+                        done -> assertThat(done.warnings())
+                                .singleElement()
+                                .asString()
+                                .contains("not fenced", "login refused"));
+    }
+
+    @Test
+    void anOldMemberThatStillAnswersBlocksThePlan() throws Exception {
+        port.answering(URL, 3, 0, 9);
+
+        assertThat(inspect(OLD_CLUSTER))
+                .isInstanceOfSatisfying(
+                        StepState.Blocked.class,
+                        blocked -> assertThat(blocked.reason())
+                                .contains("clients can still connect to c", "login refused"));
+    }
+
+    @Test
+    void anOpenPortThatDoesNotSayWhoItIsBlocksThePlan() throws Exception {
+        port.answering(URL, 3, 0, 9).refusingLogins(Failure.of(ExitCode.ERROR, "bad certificate"));
+
+        assertThat(inspect(OLD_CLUSTER)).isInstanceOf(StepState.Blocked.class);
+    }
+
+    @Test
+    void anotherClusterAtTheSameAddressDoesNotBlockThePlan() throws Exception {
+        port.answering(URL, 8, 8, 9);
+
+        assertThat(inspect(0xdead)).isInstanceOf(StepState.Done.class);
+    }
+
+    private StepState inspect(long oldCluster) throws InterruptedException {
+        var member = new LeftOutMember("c", "10.0.0.3", URL, oldCluster, 3);
+        var record = new ClusterRecord(
+                0xc2, "token", Instant.EPOCH, Instant.EPOCH, 9, Map.of(1L, "a"), List.of(oldCluster), List.of(member));
+        var host =
+                (Host) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Host.class}, (_, _, _) -> {
+                    throw OperatorException.of(ExitCode.BAD_CONNECTION, "login refused");
+                });
+        EtcdSettings settings = new EtcdSettings(
+                List.of(new Endpoint(URL)),
+                EtcdSettings.Tls.NONE,
+                Optional.empty(),
+                EtcdSettings.Timeouts.DEFAULT,
+                EtcdSettings.KeepAlive.DEFAULT);
+        Polling patience = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
+        var etcd = new RunningCluster("test", _ -> port, settings, patience);
+        return new FenceMember(
+                        member, TestNode.on(host, Path.of("/var/lib/etcd")), () -> etcd, () -> Optional.of(record))
+                .inspect();
+    }
+}
