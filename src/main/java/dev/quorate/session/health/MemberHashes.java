@@ -62,17 +62,17 @@ public record MemberHashes(
     }
 
     /** Whether any two members have different data. */
-    public boolean differ() {
+    private boolean differ() {
         return gap.exists() || hashes.values().stream().distinct().count() > 1;
     }
 
     /** A revision at which the members {@link #differ}, if they do. */
-    public long differingRevision() {
+    private long differingRevision() {
         return gap.exists() ? gap.newest() : revision;
     }
 
     /** The members whose data differs from that of the majority; empty if there is no majority, or if it lacks writes. */
-    public List<Endpoint> outvoted() {
+    private List<Endpoint> outvoted() {
         if (gap.exists()) {
             return gap.affectsHalf() ? List.of() : List.copyOf(gap.behind().keySet());
         }

@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.doctor;
 
+import dev.quorate.change.diagnosis.Assessment;
 import dev.quorate.feature.observe.doctor.check.DoctorChecks;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.command.CommandGroup;
@@ -8,7 +9,6 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.output.OutputFormat;
-import dev.quorate.session.health.DiagnosedCluster;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class DoctorCommands implements CommandGroup {
     }
 
     private void examine(Invocation line) throws InterruptedException {
-        DiagnosedCluster diagnosed = diagnosis.of(!line.get(NO_HOSTS));
+        Assessment diagnosed = diagnosis.of(!line.get(NO_HOSTS));
         if (line.format() == OutputFormat.PROMETHEUS) {
             line.print(view(line, diagnosed));
             return;
@@ -74,10 +74,10 @@ public final class DoctorCommands implements CommandGroup {
         view.findings().requireNoBlocker();
     }
 
-    private DoctorView view(Invocation line, DiagnosedCluster diagnosed) throws InterruptedException {
+    private DoctorView view(Invocation line, Assessment diagnosed) throws InterruptedException {
         ExaminedCluster cluster = examination.of(diagnosed, line.get(PERIOD), !line.get(NO_HOSTS));
-        DoctorReport report =
-                DoctorReport.of(diagnosed.diagnosis(), DoctorChecks.run(cluster), Set.copyOf(line.get(MUTE)));
+        DoctorReport report = new DoctorReport(
+                diagnosed.diagnosis(), DoctorChecks.run(diagnosed, cluster), Set.copyOf(line.get(MUTE)));
         return new DoctorView(report, new DoctorMetrics(examination.clusterName(), cluster, report));
     }
 }

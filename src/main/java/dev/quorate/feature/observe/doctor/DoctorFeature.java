@@ -1,13 +1,13 @@
 package dev.quorate.feature.observe.doctor;
 
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.diagnosis.AssessmentSource;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.session.Sessions;
-import dev.quorate.session.health.DiagnosedCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,7 +19,7 @@ import java.util.function.Function;
  * @param recover makes the diagnosis that includes the hosts
  */
 public record DoctorFeature(
-        SharedServices shared, Function<String, Optional<LastSnapshot>> snapshots, DiagnosedCluster.Source recover)
+        SharedServices shared, Function<String, Optional<LastSnapshot>> snapshots, AssessmentSource recover)
         implements Feature {
 
     @Override
@@ -34,7 +34,6 @@ public record DoctorFeature(
         var data = new DataExamination(sessions, shared.sizes(), snapshots, shared.backups(), shared.clock());
         return List.of(new DoctorCommands(
                 new FirstDiagnosis(shared, recover),
-                new Examination(
-                        shared.home(), sessions, shared.connections(), data, hosts, shared.clock(), Sleeper.real())));
+                new Examination(sessions, shared.connections(), data, hosts, shared.clock(), Sleeper.real())));
     }
 }

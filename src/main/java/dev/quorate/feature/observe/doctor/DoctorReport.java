@@ -2,14 +2,10 @@ package dev.quorate.feature.observe.doctor;
 
 import dev.quorate.feature.observe.doctor.check.CheckOutcome;
 import dev.quorate.kernel.finding.Finding;
-import dev.quorate.kernel.finding.Location;
-import dev.quorate.session.advice.Advice;
 import dev.quorate.session.health.Diagnosis;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,22 +18,6 @@ record DoctorReport(Diagnosis diagnosis, List<CheckOutcome> outcomes, Set<String
 
     /** A finding with the ID of the condition or check that it comes from. */
     record Entry(String id, Finding finding) {}
-
-    static DoctorReport of(Diagnosis diagnosis, List<CheckOutcome> checks, Set<String> muted) {
-        List<CheckOutcome> all = new ArrayList<>();
-        if (!diagnosis.healthy()) {
-            var finding = new Finding(
-                    diagnosis.severity(), Location.NONE, diagnosis.condition().text(), steps(diagnosis));
-            all.add(new CheckOutcome(FindingIds.of(diagnosis.condition()), "members", List.of(finding), List.of()));
-        }
-        all.addAll(checks);
-        return new DoctorReport(diagnosis, all, muted);
-    }
-
-    /** With their effects, because a step may cost data. */
-    static String steps(Diagnosis diagnosis) {
-        return diagnosis.steps().stream().map(Advice::text).collect(Collectors.joining(", then "));
-    }
 
     /** The findings that are not muted, the most severe first. */
     List<Entry> shown() {

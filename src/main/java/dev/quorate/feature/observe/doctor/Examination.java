@@ -6,18 +6,16 @@ import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
-import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.diagnosis.Assessment;
 import dev.quorate.feature.observe.doctor.reading.DataReadings;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.HostReadings;
 import dev.quorate.feature.observe.doctor.reading.MemberReadings;
 import dev.quorate.session.Connections;
 import dev.quorate.session.EndpointQuery;
-import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Reply;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.DiagnosedCluster;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
@@ -34,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects everything that the checks need from the members of the session's cluster. Changes nothing. */
 record Examination(
-        QuorateHome home,
         Sessions sessions,
         Connections connections,
         DataExamination data,
@@ -43,7 +40,7 @@ record Examination(
         Sleeper sleeper) {
 
     /** @param period minimum time between the two readings of the metrics, from which rates are computed */
-    ExaminedCluster of(DiagnosedCluster diagnosed, Duration period, boolean withHosts) throws InterruptedException {
+    ExaminedCluster of(Assessment diagnosed, Duration period, boolean withHosts) throws InterruptedException {
         Timeouts timeouts = sessions.current().etcd().timeouts();
         EtcdClient client = connections.client();
         ClusterState state =
@@ -60,8 +57,9 @@ record Examination(
         Map<Endpoint, Optional<X509Certificate>> certificates = answers.of(client::serverCertificate);
         Map<Endpoint, Optional<String>> unready = answers.of(endpoint -> client.unready(endpoint, timeouts.dial()));
         Optional<Boolean> authentication = state.quorum() ? authentication(client) : Optional.empty();
-        DataReadings ofData = data.read(client, state, diagnosed.hashes());
-        HostReadings ofHosts = withHosts ? hosts.read() : HostReadings.NONE;
+        DataReadings ofData =
+                data.read(client, state, diagnosed.evidence().serving().hashes());
+        HostReadings ofHosts = withHosts ? hosts.read(diagnosed.evidence()) : HostReadings.NONE;
         sleeper.sleep(period.minus(since(start)));
         Map<Endpoint, Metrics> after = answers.of(endpoint -> Metrics.parse(client.metrics(endpoint)));
         Duration length = since(start);
@@ -79,8 +77,7 @@ record Examination(
                 authentication,
                 clock.instant(),
                 ofData,
-                ofHosts,
-                interruptedRecovery());
+                ofHosts);
     }
 
     /** The name of the cluster in use or, if it has none, its endpoints. */
@@ -91,13 +88,6 @@ record Examination(
                         .map(Endpoint::authority)
                         .sorted()
                         .collect(Collectors.joining(",")));
-    }
-
-    private boolean interruptedRecovery() {
-        return sessions.current()
-                .cluster()
-                .filter(name -> new ClusterHome(home.cluster(name)).hasInterruptedRecovery())
-                .isPresent();
     }
 
     /** Queries the members that respond, all at the same time. */

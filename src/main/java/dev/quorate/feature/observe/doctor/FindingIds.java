@@ -8,7 +8,6 @@ import dev.quorate.kernel.command.ValueType;
 import dev.quorate.session.health.ClusterCondition;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The IDs that a finding can have: that of a condition of the diagnosis, or that of a check. */
@@ -17,17 +16,13 @@ final class FindingIds {
     static final List<String> ALL = Stream.concat(
                     Arrays.stream(ClusterCondition.values())
                             .filter(condition -> condition != ClusterCondition.HEALTHY)
-                            .map(FindingIds::of),
+                            .map(ClusterCondition::id),
                     DoctorChecks.ids().stream())
             .toList();
 
     static final ValueType<String> TYPE = new ValueType<>("id", ALL, CompletionKind.CHOICE, FindingIds::parse);
 
     private FindingIds() {}
-
-    static String of(ClusterCondition condition) {
-        return condition.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
 
     private static String parse(String word) throws BadValueException {
         if (!ALL.contains(word)) {

@@ -3,6 +3,8 @@ package dev.quorate.feature.observe.doctor;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.change.evidence.ClusterEvidence;
+import dev.quorate.change.evidence.HostEvidence;
 import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.hosts.ClusterHosts;
@@ -12,12 +14,10 @@ import dev.quorate.change.node.HostNeeds;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.schedule.ScheduleStatus;
-import dev.quorate.change.step.host.CheckClocks;
 import dev.quorate.change.step.host.HostInspection;
 import dev.quorate.feature.observe.doctor.reading.HostReading;
 import dev.quorate.feature.observe.doctor.reading.HostReadings;
 import dev.quorate.kernel.plan.StepOutcome;
-import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.session.Sessions;
@@ -48,12 +48,13 @@ record HostExamination(
      *
      * @throws OperatorException if that file has errors
      */
-    HostReadings read() throws InterruptedException {
+    HostReadings read(ClusterEvidence evidence) throws InterruptedException {
         if (sessions.current().cluster().filter(choice.files()::has).isEmpty()) {
             return HostReadings.NONE;
         }
         KnownCluster cluster = choice.current();
-        List<HostReply<HostReading>> replies = HostReply.fromAll(hosts.get(), cluster, this::read);
+        List<HostReply<HostReading>> replies =
+                HostReply.fromAll(hosts.get(), cluster, layout -> read(layout, evidence));
         SeenSchedule.keep(
                 cluster.home(),
                 replies.stream().map(reply -> reply.map(HostReading::schedule)).toList(),
@@ -71,35 +72,26 @@ record HostExamination(
         return new HostReadings(cluster.spec().service().onHosts(), replies, drift);
     }
 
-    /** Reads the clock after another command, so that the time to connect does not hide a difference. */
-    private HostReading read(NodeLayout layout) throws InterruptedException {
-        Path data = layout.node().dataDirectory();
+    private static HostReading read(NodeLayout layout, ClusterEvidence evidence) throws InterruptedException {
         int port = layout.spec().configuration().ports().peer();
         List<HostNeeds.Neighbour> peers = layout.needs().neighbours().stream()
                 .filter(peer -> !peer.member().equals(layout.member().name()))
                 .map(peer -> new HostNeeds.Neighbour(peer.member(), List.of(), peer.address(), List.of(port)))
                 .toList();
         HostInspection look = HostInspection.at(
-                layout.host(),
-                new HostNeeds(
-                        false,
-                        List.of(new HostNeeds.Room(data, 0, false)),
-                        peers,
-                        Optional.empty(),
-                        Optional.empty(),
-                        ""));
+                layout.host(), new HostNeeds(false, List.of(), peers, Optional.empty(), Optional.empty(), ""));
         List<String> unreachable = peers.stream()
                 .filter(peer -> look.find("reach", peer.address() + "/" + port)
                         .filter("open"::equals)
                         .isEmpty())
                 .map(HostNeeds.Neighbour::member)
                 .toList();
-        Optional<Long> free = look.find("space", data.toString())
-                .filter(text -> text.matches("\\d{1,12}"))
-                .map(megabytes -> Long.parseLong(megabytes) << 20);
-        StepState time = new CheckClocks(layout.spec().name(), List.of(layout.host()), clock).inspect();
+        Optional<HostEvidence> host = evidence.members().stream()
+                .filter(member -> member.name().equals(layout.member().name()))
+                .flatMap(member -> member.host().stream())
+                .findFirst();
         return new HostReading(
-                time, unreachable, free, forceFlagFiles(layout), certificates(layout), ScheduleStatus.of(layout));
+                host, unreachable, forceFlagFiles(layout), certificates(layout), ScheduleStatus.of(layout));
     }
 
     private static List<String> forceFlagFiles(NodeLayout layout) throws InterruptedException {

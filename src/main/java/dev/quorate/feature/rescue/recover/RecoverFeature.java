@@ -7,7 +7,6 @@ import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.session.audit.AuditFile;
-import dev.quorate.session.health.DiagnosedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,12 +38,8 @@ public record RecoverFeature(SharedServices shared, Function<String, Optional<La
     }
 
     /** The diagnosis that {@code recover} makes of the cluster that the session is connected to. */
-    public DiagnosedCluster diagnose() throws InterruptedException {
-        Assessment found = new AssessedClusters(shared).inUse(assessments()::asRoutine);
-        return new DiagnosedCluster(
-                found.diagnosis(),
-                found.evidence().state(),
-                found.evidence().serving().hashes());
+    public Assessment diagnose() throws InterruptedException {
+        return new AssessedClusters(shared).inUse(assessments()::asRoutine);
     }
 
     private Assessments assessments() {

@@ -1,42 +1,14 @@
 package dev.quorate.change.step.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.adapter.remote.FileAccess;
-import dev.quorate.adapter.remote.HostFacts;
-import dev.quorate.adapter.remote.ServiceStatus;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.binary.ProgramChoice;
-import dev.quorate.change.node.MemberStorage;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.NodeProgram;
-import dev.quorate.change.node.OtherForms;
-import dev.quorate.change.step.member.RemoveService;
-import dev.quorate.change.step.member.WriteNodeConfig;
-import dev.quorate.change.step.member.WriteUnit;
-import dev.quorate.kernel.plan.Change;
-import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
-import dev.quorate.model.spec.ClusterSpec;
-import dev.quorate.model.spec.ConfigurationSpec;
-import dev.quorate.model.spec.ConfigurationSpec.Form;
-import dev.quorate.model.spec.MemberSettings.State;
-import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.model.spec.ServiceSpec;
-import dev.quorate.model.spec.ServiceSpec.Account;
 import dev.quorate.testing.FakeHost;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class CheckClocksTest {
 
@@ -101,5 +73,4 @@ class CheckClocksTest {
     private static void saying(FakeHost host, long seconds) {
         host.answering(CheckClocks.NOW.line(), seconds + ".000000000\n");
     }
-
 }

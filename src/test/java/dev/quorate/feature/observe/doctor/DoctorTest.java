@@ -10,19 +10,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.MemberList;
+import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.change.evidence.HostEvidence;
 import dev.quorate.change.hosts.HostReply;
 import dev.quorate.change.schedule.ScheduleStatus;
 import dev.quorate.feature.observe.doctor.check.CheckOutcome;
-import dev.quorate.feature.observe.doctor.check.DoctorChecks;
 import dev.quorate.feature.observe.doctor.reading.DataReadings;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.HostReading;
 import dev.quorate.feature.observe.doctor.reading.HostReadings;
 import dev.quorate.feature.observe.doctor.reading.MemberReadings;
 import dev.quorate.kernel.finding.Finding;
-import dev.quorate.kernel.plan.StepState;
+import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.Diagnosis;
@@ -75,8 +76,9 @@ class DoctorTest {
 
         assertThat(findings())
                 .containsExactly(
-                        "warning one more failure stops the cluster: 2 of 3 voting members are healthy, 2 are needed",
-                        "warning etcd2: connection refused");
+                        "warning degraded: the cluster serves, but not every member does",
+                        "warning etcd2: unreachable: connection refused",
+                        "warning one more failure stops the cluster: 2 of 3 voting members are healthy, 2 are needed");
     }
 
     @Test
@@ -84,9 +86,7 @@ class DoctorTest {
         members.set(1, silent(2));
         members.set(2, silent(3));
 
-        assertThat(findings().getFirst())
-                .isEqualTo(
-                        "blocker no quorum, nothing can be written: 1 of 3 voting members are healthy, 2 are needed");
+        assertThat(findings().getFirst()).isEqualTo("blocker no quorum: too few members answer");
     }
 
     @Test
@@ -242,7 +242,7 @@ class DoctorTest {
 
         assertThat(findings())
                 .containsExactly(
-                        "blocker etcd2: its data at revision 9 differs from that of the majority",
+                        "blocker a member has damaged data (hashes at revision 9: etcd1 2, etcd2 1, etcd3 2)",
                         "warning the newest snapshot that was found is 3d old",
                         "warning there are 4000 leases, 48 of the first 50 without keys");
     }
@@ -272,9 +272,8 @@ class DoctorTest {
         var schedule = new ScheduleStatus(
                 Duration.ofHours(1), "/backups", "", true, 3, Optional.of(Duration.ofHours(5)), "ok", false);
         var host = new HostReading(
-                StepState.done(),
+                Optional.of(new HostEvidence(ServiceStatus.State.RUNNING, 20_000_000L, Duration.ofSeconds(-90))),
                 List.of("etcd3"),
-                Optional.of(20_000_000L),
                 List.of(),
                 Map.of(),
                 Optional.of(schedule));
@@ -285,6 +284,7 @@ class DoctorTest {
                 .filteredOn(finding -> finding.contains("etcd1"))
                 .containsExactly(
                         "blocker etcd1: only 20 MB are free on its disk, it needs 268 MB",
+                        "blocker etcd1: the clock of etcd1 is 90s behind",
                         "warning etcd1: snapshot schedule: the newest snapshot is 5h old");
     }
 
@@ -300,7 +300,7 @@ class DoctorTest {
         members.add(silent(3));
 
         assertThat(examined(Optional.empty()))
-                .hasSize(3)
+                .hasSize(4)
                 .extracting(Finding::remedy)
                 .allMatch(remedy -> remedy.contains("recover") && !remedy.contains("member "));
     }
@@ -311,8 +311,9 @@ class DoctorTest {
         members.set(2, silent(3));
 
         assertThat(examined(Optional.of(true)))
-                .hasSize(2)
-                .allMatch(finding -> finding.message().startsWith("it may serve"));
+                .allMatch(finding -> finding.severity() == Severity.NOTE)
+                .filteredOn(finding -> finding.message().startsWith("not seen from here"))
+                .hasSize(2);
     }
 
     @Test
@@ -329,9 +330,9 @@ class DoctorTest {
         data = withHashes(new MemberHashes(100, Map.of(), RevisionGap.NONE, List.of(late)));
 
         assertThat(findings())
-                .containsExactly(
-                        "warning etcd3: its data was not compared with that of the other members: no hash within 10s");
-        assertThat(unknown()).contains("data-hash");
+                .containsExactly("warning " + ClusterCondition.UNVERIFIED.text()
+                        + " (data hashes of etcd3: no hash within 10s)");
+        assertThat(unknown()).contains("corrupt");
     }
 
     @Test
@@ -364,13 +365,12 @@ class DoctorTest {
     private List<CheckOutcome> outcomes(Optional<Boolean> decides) {
         ClusterState state = new ClusterState(
                 CLUSTER, members.stream().map(MemberReadings::state).toList(), decides);
-        return DoctorChecks.run(new ExaminedCluster(state, members, Optional.of(true), NOW, data, hosts, false));
+        return SampleReadings.outcomes(new ExaminedCluster(state, members, Optional.of(true), NOW, data, hosts));
     }
 
     private List<Finding> examined(Optional<Boolean> decides) {
-        return DoctorReport.of(Diagnosis.of(ClusterCondition.HEALTHY), outcomes(decides), Set.of()).shown().stream()
-                .map(DoctorReport.Entry::finding)
-                .toList();
+        return new DoctorReport(Diagnosis.of(ClusterCondition.HEALTHY), outcomes(decides), Set.of())
+                .shown().stream().map(DoctorReport.Entry::finding).toList();
     }
 
     /** As severity, place and message; remedies are for people. */

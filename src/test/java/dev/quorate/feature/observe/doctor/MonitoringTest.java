@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.change.hosts.HostReply;
 import dev.quorate.feature.observe.doctor.check.CheckGap;
 import dev.quorate.feature.observe.doctor.check.CheckOutcome;
-import dev.quorate.feature.observe.doctor.check.DoctorChecks;
 import dev.quorate.feature.observe.doctor.reading.DataReadings;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.HostReading;
@@ -18,7 +17,6 @@ import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.RawText;
 import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.ViewWriter;
-import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.Diagnosis;
@@ -54,7 +52,7 @@ class MonitoringTest {
     private static final List<CheckOutcome> OUTCOMES = List.of(
             new CheckOutcome("quota", "size", List.of(blocker("a"), blocker("b")), List.of(gap("etcd3"))),
             new CheckOutcome("no-backup", "backups", List.of(Finding.warning("none", "save one")), List.of()),
-            new CheckOutcome("data-hash", "data", List.of(), List.of(gap("etcd2"), gap("etcd3"))),
+            new CheckOutcome("corrupt", "data", List.of(), List.of(gap("etcd2"), gap("etcd3"))),
             new CheckOutcome("drift", "hosts", List.of(), List.of(new CheckGap("", "no cluster file", true))),
             new CheckOutcome("learner", "members", List.of(), List.of()));
 
@@ -102,7 +100,7 @@ class MonitoringTest {
         assertThat(CheckSummary.of(view("prod", OUTCOMES).report()))
                 .containsExactly(
                         "Checked: backups, members.",
-                        "Not checked on etcd3, etcd2: quota, data-hash (not answering).",
+                        "Not checked on etcd3, etcd2: quota, corrupt (not answering).",
                         "Not checked: drift (no cluster file).");
     }
 
@@ -120,14 +118,14 @@ class MonitoringTest {
                         "quorate_doctor_finding{id=\"quota\",severity=\"blocker\",member=\"etcd1\"} 1",
                         "quorate_doctor_check{id=\"quota\",result=\"found\"} 1",
                         "quorate_doctor_check{id=\"quota\",result=\"unknown\"} 1",
-                        "quorate_doctor_check{id=\"data-hash\",result=\"unknown\"} 1",
+                        "quorate_doctor_check{id=\"corrupt\",result=\"unknown\"} 1",
                         "quorate_doctor_check{id=\"drift\",result=\"skipped\"} 1",
                         "quorate_doctor_check{id=\"learner\",result=\"passed\"} 1");
     }
 
     @Test
     void anUnreachableClusterHasUnknownChecksAndStillItsBackupsAndCertificates() throws Exception {
-        String metrics = written(view("prod", DoctorChecks.run(unreachable())), OutputFormat.PROMETHEUS);
+        String metrics = written(view("prod", SampleReadings.outcomes(unreachable())), OutputFormat.PROMETHEUS);
 
         assertThat(promtool(metrics, "check", "metrics")).isEqualTo(new Run(0, ""));
         assertThat(metrics)
@@ -136,7 +134,7 @@ class MonitoringTest {
                         "quorate_backup_age_seconds{etcd_cluster=\"prod\",source=\"snapshot\"} 90\n",
                         "member=\"etcd1\",certificate=\"/etc/etcd/ca.crt\"} ");
         assertThat(matches("id=\"([^\"]+)\",result=\"unknown\"", metrics))
-                .contains("data-hash", "quota", "slow-fsync", "learner", "known-bug", "certificate-expiry");
+                .contains("corrupt", "quota", "slow-fsync", "learner", "known-bug", "certificate-expiry");
     }
 
     @Test
@@ -210,7 +208,7 @@ class MonitoringTest {
     }
 
     private static DoctorView view(String name, List<CheckOutcome> outcomes, String... muted) {
-        DoctorReport report = DoctorReport.of(Diagnosis.of(ClusterCondition.HEALTHY), outcomes, Set.of(muted));
+        DoctorReport report = new DoctorReport(Diagnosis.of(ClusterCondition.HEALTHY), outcomes, Set.of(muted));
         return new DoctorView(report, new DoctorMetrics(name, unreachable(), report));
     }
 
@@ -222,9 +220,8 @@ class MonitoringTest {
 
     private static ExaminedCluster unreachable() {
         var host = new HostReading(
-                StepState.done(),
-                List.of(),
                 Optional.empty(),
+                List.of(),
                 List.of(),
                 Map.of(Path.of("/etc/etcd/ca.crt"), certificate()),
                 Optional.empty());
@@ -235,8 +232,7 @@ class MonitoringTest {
                 NOW,
                 new DataReadings(MemberHashes.NONE, Optional.empty(), List.of(), Optional.of(NOW.minusSeconds(90))),
                 new HostReadings(
-                        true, List.of(new HostReply<>("etcd1", Optional.of(host), Optional.empty())), List.of()),
-                false);
+                        true, List.of(new HostReply<>("etcd1", Optional.of(host), Optional.empty())), List.of()));
     }
 
     private static X509Certificate certificate() {

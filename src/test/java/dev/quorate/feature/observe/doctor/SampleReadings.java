@@ -1,24 +1,44 @@
 package dev.quorate.feature.observe.doctor;
 
-
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.change.diagnosis.DiagnosisRules;
+import dev.quorate.change.evidence.ClusterEvidence;
+import dev.quorate.change.evidence.LocalRecords;
+import dev.quorate.change.evidence.MassDeletion;
+import dev.quorate.change.evidence.ServingEvidence;
+import dev.quorate.feature.observe.doctor.check.CheckOutcome;
+import dev.quorate.feature.observe.doctor.check.DoctorChecks;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.MemberReadings;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
+import dev.quorate.session.health.ProbeResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Readings of members, for tests of the checks. */
 final class SampleReadings {
 
     private SampleReadings() {}
+
+    /** Runs the table of rules and the checks, as {@code doctor --no-hosts} does. */
+    static List<CheckOutcome> outcomes(ExaminedCluster cluster) {
+        var serving = new ServingEvidence(
+                Optional.empty(), cluster.data().hashes(), Map.of(), MassDeletion.Search.NONE, Map.of());
+        ProbeResult result = cluster.answers() ? cluster.state() : new ProbeResult.Nothing(List.of());
+        return DoctorChecks.run(
+                DiagnosisRules.assess(
+                        ClusterEvidence.ofEndpoints(result, "", serving, Optional.empty(), LocalRecords.NONE)),
+                cluster);
+    }
 
     static Member member(long number) {
         return new Member(

@@ -224,7 +224,7 @@ class RecoverIT {
         assertThat(program().scriptSucceeds("recover").output())
                 .contains("lab: healthy", "no data was replaced yet", "only if you still want the recovery");
         assertThat(program().runScript("doctor --period 1ms --no-hosts").output())
-                .contains("a recovery of this cluster was interrupted");
+                .contains("a recovery of this cluster is not complete [recovering]");
         for (String note : List.of("stop member on .*: done", "stage .*: replace data", "replace data on .*: done")) {
             interrupt(line, note);
             assertThat(advice("a recovery is not complete")).isEqualTo(line);

@@ -22,7 +22,7 @@ tests:
       - {series: 'quorate_doctor_up{etcd_cluster="a"}', values: 1x24}
       - {series: 'quorate_doctor_finding{etcd_cluster="a",id="quota",severity="blocker",member="etcd2"}', values: 1x24}
       - {series: 'quorate_doctor_finding{etcd_cluster="a",id="no-backup",severity="warning"}', values: 1x24}
-      - {series: 'quorate_doctor_check{etcd_cluster="a",id="data-hash",result="unknown"}', values: 1x24}
+      - {series: 'quorate_doctor_check{etcd_cluster="a",id="corrupt",result="unknown"}', values: 1x24}
     alert_rule_test:
       - alertname: QuorateBlocker
         eval_time: 0m
@@ -48,7 +48,7 @@ tests:
     input_series:
       - {series: 'quorate_doctor_last_run_timestamp_seconds{etcd_cluster="a"}', values: 0+300x24}
       - {series: 'quorate_doctor_up{etcd_cluster="a"}', values: 0x24}
-      - {series: 'quorate_doctor_check{etcd_cluster="a",id="data-hash",result="unknown"}', values: 1x24}
+      - {series: 'quorate_doctor_check{etcd_cluster="a",id="corrupt",result="unknown"}', values: 1x24}
     promql_expr_test:
       - expr: *firing
         eval_time: 2h

@@ -23,6 +23,7 @@ enum CheckInput {
     HASHES,
     LEASES,
     HOST,
+    CLOCK,
     FREE_SPACE,
     HOST_FILES,
     /** The snapshot schedules, which matter only if no recent backup is known without them. */
@@ -46,6 +47,7 @@ enum CheckInput {
                         ? List.of()
                         : List.of(CheckGap.unknown("", "the leases cannot be listed"));
             case HOST -> hosts(cluster, _ -> true, "");
+            case CLOCK -> hosts(cluster, host -> host.evidence().isPresent(), "clock cannot be read");
             case FREE_SPACE -> hosts(cluster, host -> host.free().isPresent(), "free disk space cannot be read");
             case HOST_FILES -> hostFiles(cluster);
             case SCHEDULES -> BackupAgeCheck.hasRecentBackup(cluster) ? List.of() : HOST.gaps(cluster);

@@ -1,7 +1,7 @@
 package dev.quorate.feature.observe.doctor.check;
 
+import static dev.quorate.feature.observe.doctor.check.CheckInput.CLOCK;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.FREE_SPACE;
-import static dev.quorate.feature.observe.doctor.check.CheckInput.HASHES;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.HOST;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.HOST_FILES;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.LEASES;
@@ -14,9 +14,11 @@ import static dev.quorate.feature.observe.doctor.check.CheckInput.SCHEDULES;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.SERVED_CERTIFICATE;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.STATUS;
 
+import dev.quorate.change.diagnosis.Assessment;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Findings;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The checks that {@code doctor} runs, each with its ID. Users keep IDs in alert rules and scripts, so an ID never changes. */
 public final class DoctorChecks {
@@ -37,10 +39,7 @@ public final class DoctorChecks {
 
     /** Findings of one severity are shown in this order: first those that cause others. */
     static final List<Row> LISTED = List.of(
-            row("interrupted-recovery", "members", new InterruptedRecoveryCheck()),
             row("quorum-margin", "members", new QuorumMarginCheck(), MEMBERS),
-            row("member-down", "members", new MemberDownCheck(), MEMBERS),
-            row("no-leader", "members", new NoLeaderCheck(), STATUS),
             row("cluster-id", "members", new ClusterIdCheck(), STATUS),
             row("member-list", "members", new MemberListCheck(), OWN_MEMBER_LIST),
             row("unstarted-member", "members", new UnstartedMemberCheck(), MEMBERS),
@@ -48,8 +47,6 @@ public final class DoctorChecks {
             row("even-voters", "members", new EvenVotersCheck(), MEMBERS),
             row("not-ready", "members", new ReadinessCheck(), STATUS),
             row("raft-lag", "members", new RaftLagCheck(), STATUS),
-            row("data-hash", "data hashes", new DataHashCheck(), HASHES),
-            row("alarm", "alarms", new AlarmCheck(), MEMBERS),
             row("quota", "database size", new QuotaCheck(), QUOTA),
             row("database-growth", "database size", new DatabaseGrowthCheck(), QUOTA, METRICS),
             row("fragmentation", "database size", new FragmentationCheck(), STATUS),
@@ -61,7 +58,6 @@ public final class DoctorChecks {
             row("certificate-expiry", "certificates", new CertificateExpiryCheck(), SERVED_CERTIFICATE, HOST),
             row("client-no-tls", "TLS", new ClientTlsCheck(), MEMBERS),
             row("peer-no-tls", "TLS", new PeerTlsCheck(), MEMBERS),
-            row("version-skew", "versions", new VersionSkewCheck(), STATUS),
             row("known-bug", "versions", new AdvisoryCheck(), STATUS),
             row("downgrade", "versions", new DowngradeCheck(), STATUS),
             row("metrics-unreadable", "metrics", new MissingMetricsCheck(), STATUS),
@@ -76,7 +72,7 @@ public final class DoctorChecks {
             row("open-files", "metrics", new OpenFilesCheck(), METRICS),
             row("host-unreachable", "hosts", new UncheckedHostCheck(), HOST),
             row("disk-space", "hosts", new DiskSpaceCheck(), FREE_SPACE, STATUS),
-            row("host-clock", "hosts", new HostClockCheck(), HOST),
+            row("host-clock", "hosts", new HostClockCheck(), CLOCK),
             row("peer-port", "hosts", new PeerPortCheck(), HOST, STATUS),
             row("force-new-cluster-flag", "hosts", new ForceFlagCheck(), HOST),
             row("empty-start", "hosts", new EmptyStartCheck(), HOST_FILES),
@@ -92,7 +88,11 @@ public final class DoctorChecks {
         return LISTED.stream().map(Row::id).toList();
     }
 
-    public static List<CheckOutcome> run(ExaminedCluster cluster) {
-        return LISTED.stream().map(row -> row.run(cluster)).toList();
+    /** The findings of the diagnosis, followed by the outcome of each check. */
+    public static List<CheckOutcome> run(Assessment assessment, ExaminedCluster cluster) {
+        return Stream.concat(
+                        new RuleFindings(assessment, cluster).outcomes().stream(),
+                        LISTED.stream().map(row -> row.run(cluster)))
+                .toList();
     }
 }

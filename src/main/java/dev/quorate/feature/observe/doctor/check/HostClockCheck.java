@@ -1,8 +1,12 @@
 package dev.quorate.feature.observe.doctor.check;
 
+import dev.quorate.base.time.DurationText;
+import dev.quorate.change.evidence.HostEvidence;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
-import dev.quorate.kernel.plan.StepState;
+import dev.quorate.kernel.finding.Location;
+import dev.quorate.kernel.finding.Severity;
 
 /** Finds hosts whose clock differs from this machine's. */
 final class HostClockCheck implements DoctorCheck {
@@ -11,12 +15,18 @@ final class HostClockCheck implements DoctorCheck {
 
     @Override
     public void check(ExaminedCluster cluster, Findings findings) {
-        cluster.hosts().answers().forEach((member, host) -> {
-            if (host.clock() instanceof StepState.Blocked wrong) {
-                findings.blocker(member, wrong.reason(), REMEDY);
-            } else if (host.clock() instanceof StepState.Done done) {
-                done.warnings().forEach(warning -> findings.warning(member, warning, REMEDY));
-            }
-        });
+        cluster.hosts()
+                .answers()
+                .forEach((member, host) -> host.evidence()
+                        .filter(HostEvidence::clockWrong)
+                        .ifPresent(clock -> findings.add(new Finding(
+                                clock.clockFarOff() ? Severity.BLOCKER : Severity.WARNING,
+                                new Location.Named(member),
+                                "the clock of %s is %s %s"
+                                        .formatted(
+                                                member,
+                                                DurationText.rough(clock.ahead().abs()),
+                                                clock.ahead().isNegative() ? "behind" : "ahead"),
+                                REMEDY))));
     }
 }

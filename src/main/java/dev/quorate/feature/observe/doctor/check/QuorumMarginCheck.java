@@ -4,7 +4,7 @@ import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Findings;
 
-/** Finds a lost quorum, or one that the next failure ends (alert {@code etcdInsufficientMembers}). */
+/** Finds a quorum that the next failure ends (alert {@code etcdInsufficientMembers}). */
 final class QuorumMarginCheck implements DoctorCheck {
 
     @Override
@@ -12,12 +12,7 @@ final class QuorumMarginCheck implements DoctorCheck {
         Quorum votes = cluster.state().votes();
         String counted = votes.healthy() + " of " + votes.voters() + " voting members are healthy, " + votes.needed()
                 + " are needed";
-        if (cluster.answers() && !cluster.state().quorum()) {
-            findings.blocker("no quorum, nothing can be written: " + counted, "recover");
-        } else if (votes.present()
-                && !cluster.state().partlyHidden()
-                && votes.unhealthy() > 0
-                && votes.tolerance() == 0) {
+        if (votes.present() && !cluster.state().partlyHidden() && votes.unhealthy() > 0 && votes.tolerance() == 0) {
             findings.warning("one more failure stops the cluster: " + counted, "recover");
         }
     }

@@ -27,8 +27,7 @@ public record ExaminedCluster(
         Optional<Boolean> authentication,
         Instant time,
         DataReadings data,
-        HostReadings hosts,
-        boolean interruptedRecovery) {
+        HostReadings hosts) {
 
     public ExaminedCluster {
         members = List.copyOf(members);

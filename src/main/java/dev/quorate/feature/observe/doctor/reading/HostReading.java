@@ -1,7 +1,7 @@
 package dev.quorate.feature.observe.doctor.reading;
 
+import dev.quorate.change.evidence.HostEvidence;
 import dev.quorate.change.schedule.ScheduleStatus;
-import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -11,16 +11,20 @@ import java.util.Optional;
 /**
  * What the host of one member reported.
  *
- * @param clock the result of comparing it with this machine's
+ * @param evidence the clock and the free disk space, as the diagnosis has read them
  * @param unreachablePeers names of the members whose peer port it cannot connect to
- * @param free bytes on the disk of the data directory
  * @param forceFlagFiles the files that set {@code force-new-cluster}
  * @param certificates the first certificate of each certificate file
  */
 public record HostReading(
-        StepState clock,
+        Optional<HostEvidence> evidence,
         List<String> unreachablePeers,
-        Optional<Long> free,
         List<String> forceFlagFiles,
         Map<Path, X509Certificate> certificates,
-        Optional<ScheduleStatus> schedule) {}
+        Optional<ScheduleStatus> schedule) {
+
+    /** The free bytes on the disk of the data directory. */
+    public Optional<Long> free() {
+        return evidence.filter(HostEvidence::knowsFree).map(HostEvidence::free);
+    }
+}

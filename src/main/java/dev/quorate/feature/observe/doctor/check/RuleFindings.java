@@ -1,0 +1,133 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.change.evidence.MemberCondition;
+import dev.quorate.change.evidence.MemberEvidence;
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Location;
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.session.advice.Advice;
+import dev.quorate.session.health.Cause;
+import dev.quorate.session.health.ClusterCondition;
+import dev.quorate.session.health.Diagnosis;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.Observation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Presents each condition that the table of rules has found as a finding. It decides nothing itself. */
+public record RuleFindings(Assessment assessment, ExaminedCluster cluster) {
+
+    private record Coverage(String topic, CheckInput input) {}
+
+    /** These conditions have an outcome even if they were not found, so that the output says whether they were checked. */
+    private static final List<ClusterCondition> ALWAYS_LISTED = List.of(
+            ClusterCondition.DEGRADED,
+            ClusterCondition.CORRUPT,
+            ClusterCondition.NO_SPACE,
+            ClusterCondition.MIXED_VERSIONS);
+
+    private static final Map<ClusterCondition, Coverage> COVERAGE = Map.of(
+            ClusterCondition.DEGRADED, new Coverage("members", CheckInput.MEMBERS),
+            ClusterCondition.CORRUPT, new Coverage("data hashes", CheckInput.HASHES),
+            ClusterCondition.NO_SPACE, new Coverage("alarms", CheckInput.MEMBERS),
+            ClusterCondition.MIXED_VERSIONS, new Coverage("versions", CheckInput.STATUS));
+
+    /** With their effects, because a step may cost data. If every step needs a decision first, {@code recover} explains it. */
+    public static String steps(Diagnosis diagnosis) {
+        return diagnosis.steps().isEmpty()
+                ? "recover"
+                : diagnosis.steps().stream().map(Advice::text).collect(Collectors.joining(", then "));
+    }
+
+    List<CheckOutcome> outcomes() {
+        Map<ClusterCondition, List<Finding>> found = conditions();
+        for (MemberEvidence member : assessment.evidence().members()) {
+            MemberCondition state = assessment.conditionOf(member);
+            List<Finding> findings = found.get(explaining(state, found));
+            if (state != MemberCondition.SERVES && findings != null) {
+                findings.add(new Finding(
+                        findings.getFirst().severity(),
+                        new Location.Named(member.name()),
+                        text(member, state),
+                        "recover"));
+            }
+        }
+        ALWAYS_LISTED.forEach(condition -> found.putIfAbsent(condition, List.of()));
+        List<CheckOutcome> outcomes = new ArrayList<>();
+        found.forEach((condition, findings) -> {
+            Coverage coverage = COVERAGE.get(condition);
+            outcomes.add(
+                    coverage == null
+                            ? new CheckOutcome(condition.id(), "members", findings, List.of())
+                            : new CheckOutcome(
+                                    condition.id(),
+                                    coverage.topic(),
+                                    findings,
+                                    coverage.input().gaps(cluster)));
+        });
+        return outcomes;
+    }
+
+    /** Only the main condition shows its repair, because the repairs of the others have to wait for it. */
+    private Map<ClusterCondition, List<Finding>> conditions() {
+        Diagnosis diagnosis = assessment.diagnosis();
+        Map<ClusterCondition, List<Finding>> found = new LinkedHashMap<>();
+        if (!diagnosis.healthy()) {
+            found.put(diagnosis.condition(), new ArrayList<>());
+        }
+        for (Diagnosis each : assessment.findings()) {
+            String remedy = each.condition() == diagnosis.condition() ? steps(diagnosis) : "recover";
+            found.computeIfAbsent(each.condition(), _ -> new ArrayList<>())
+                    .add(new Finding(severity(each), Location.NONE, text(each), remedy));
+        }
+        for (Cause cause : diagnosis.causes()) {
+            if (cause.kind() == Cause.Kind.RECOVERY_OPEN) {
+                found.putIfAbsent(ClusterCondition.RECOVERING, List.of(Finding.warning(cause.text(), "recover")));
+            }
+        }
+        return found;
+    }
+
+    /** The main condition has the severity of the whole diagnosis, unless another finding accounts for that. */
+    private Severity severity(Diagnosis finding) {
+        Severity worst = assessment.diagnosis().severity();
+        boolean explained = assessment.findings().stream().anyMatch(each -> each.severity() == worst);
+        return finding.condition() == assessment.condition() && !explained ? worst : finding.severity();
+    }
+
+    private String text(Diagnosis finding) {
+        List<String> details = finding.condition() == ClusterCondition.UNVERIFIED
+                ? Observation.texts(assessment.diagnosis().unchecked().stream()
+                        .filter(Observation::preventsHealthy)
+                        .toList())
+                : finding.reasons();
+        return finding.condition().text() + (details.isEmpty() ? "" : " (" + String.join("; ", details) + ")");
+    }
+
+    /** The condition under whose ID a member in {@code state} is listed. */
+    private ClusterCondition explaining(MemberCondition state, Map<ClusterCondition, List<Finding>> found) {
+        List<ClusterCondition> candidates = new ArrayList<>();
+        if (state == MemberCondition.UNSEEN) {
+            candidates.add(ClusterCondition.PARTLY_HIDDEN);
+        }
+        if (state == MemberCondition.NO_LEADER) {
+            candidates.add(ClusterCondition.NETWORK_SPLIT);
+        }
+        candidates.addAll(List.of(ClusterCondition.DEGRADED, ClusterCondition.DAMAGED_MEMBER));
+        return candidates.stream().filter(found::containsKey).findFirst().orElse(assessment.condition());
+    }
+
+    private static String text(MemberEvidence member, MemberCondition state) {
+        String what =
+                state == MemberCondition.NO_LEADER ? "it has no leader, so it cannot serve clients" : state.text();
+        return member.state()
+                .flatMap(MemberState::failure)
+                .map(failure -> what + ": " + failure.what())
+                .orElse(what);
+    }
+}
