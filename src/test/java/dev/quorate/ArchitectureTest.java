@@ -276,7 +276,7 @@ class ArchitectureTest {
                         LeaseSession LeaveGuard LoadChecks Lookups MemberIdReplacer OperationRunner PasteGuard
                         PresentedKey PrivateKeys QuorateApplication RepeatedLine ReplRunner RunningWatch ScriptRun
                         SelfCheck ShellOutput SigningRequest SnapshotChoice SnapshotCopier SnapshotKeys SnapshotRestorer
-                        SnapshotTimer SshConnector SshHandshake StepRun SystemShell Writers
+                        SeriesSnapshots SnapshotTimer SshConnector SshHandshake StepRun SystemShell Writers
                         """.split("\\s+"));
     }
 

@@ -2,7 +2,6 @@ package dev.quorate.change.backup;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.time.PointInTime;
 import dev.quorate.change.snapshot.SnapshotStorage;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
@@ -27,6 +26,7 @@ public final class BackupPlace implements AutoCloseable {
     /** Later than any change. */
     private static final Instant END_OF_TIME = Instant.parse("9999-01-01T00:00:00Z");
 
+    private final QuorateHome home;
     private final PlaceFiles files;
     private final List<Series> series;
 
@@ -42,6 +42,10 @@ public final class BackupPlace implements AutoCloseable {
     public BackupPlace(SnapshotStorage storage, QuorateHome home) throws InterruptedException {
         this.series = Series.among(storage.names());
         this.files = new PlaceFiles(storage, home);
+        this.home = home;
+        if (series.isEmpty()) {
+            storage.requireDecryptable();
+        }
     }
 
     /** As an operator types it. */
@@ -66,13 +70,30 @@ public final class BackupPlace implements AutoCloseable {
 
     /** What can be restored, from the names of the files and the ends of the series. */
     public PlaceSurvey survey() throws InterruptedException {
-        return new SpanFinder(files, false).survey(series);
+        return new SpanFinder(files, Optional.empty()).survey(series);
     }
 
-    /** What can be restored, from reading every file. */
+    /** What can be restored, from reading every file and comparing each snapshot with the changes before it. */
     public PlaceSurvey verify() throws InterruptedException {
         requireBackup();
-        return new SpanFinder(files, true).survey(series);
+        try (BackupKeys keys = new BackupKeys(home)) {
+            return new SpanFinder(files, Optional.of(keys)).survey(series);
+        }
+    }
+
+    /** All series, the oldest first. */
+    public List<Series> series() {
+        return series;
+    }
+
+    /** Where {@code one} ends; empty if none of its change files can be read. */
+    public Optional<SeriesEnd> end(Series one) throws InterruptedException {
+        return reader(one).end();
+    }
+
+    /** Compares the snapshots of this destination with its changes and with a cluster. */
+    public SeriesComparison comparison(Series one, BackupKeys keys) {
+        return new SeriesComparison(reader(one), keys);
     }
 
     /** @throws OperatorException if there is no backup, or a file at its end is damaged or missing */
@@ -99,39 +120,7 @@ public final class BackupPlace implements AutoCloseable {
      */
     public RestorePoint at(Instant time) throws InterruptedException {
         requireBackup();
-        List<Series> begun = series.stream()
-                .filter(each -> !each.first().saved().isAfter(time))
-                .toList();
-        if (begun.isEmpty()) {
-            SnapshotName first = series.getFirst().first();
-            throw OperatorException.of(
-                    ExitCode.ERROR,
-                    "%s has nothing from %s: it begins with %s"
-                            .formatted(
-                                    location(),
-                                    PointInTime.text(time),
-                                    RestorePoint.text(first.revision(), first.saved())),
-                    "choose a later time, or --rev " + first.revision());
-        }
-        PointFinder finder = new PointFinder(reader(begun.getLast()));
-        RestorePoint point = finder.at(time);
-        if (point.moment().equals(time) || !finder.reachedEnd()) {
-            return point;
-        }
-        if (begun.getLast().equals(series.getLast())) {
-            return point.warning(
-                    "the backup ends at " + PointInTime.text(point.moment()) + ", before the time that was asked for");
-        }
-        SnapshotName after = series.get(series.indexOf(begun.getLast()) + 1).first();
-        throw OperatorException.of(
-                ExitCode.ERROR,
-                "%s has a gap at %s: before it is %s, and after it %s"
-                        .formatted(
-                                location(),
-                                PointInTime.text(time),
-                                point.text(),
-                                RestorePoint.text(after.revision(), after.saved())),
-                "choose one of them: --at %s or --at %s".formatted(point.moment(), after.saved()));
+        return new TimeLookup(files, series).at(time);
     }
 
     /**
@@ -189,10 +178,13 @@ public final class BackupPlace implements AutoCloseable {
                         + " shows all");
     }
 
-    /** The best first. Users and roles change without a new revision, so one that was saved after the point comes last. */
+    /** The best first. Users and roles change without a new revision, so one that was saved after the point comes last. One from before a failed self-check does not replace one from after it. */
     private static List<SnapshotName> bases(Series series, RestorePoint point) {
         return series.snapshots().reversed().stream()
                 .filter(snapshot -> snapshot.revision() <= point.revision())
+                .filter(snapshot -> series.mismatches().stream()
+                        .noneMatch(failed ->
+                                snapshot.revision() < failed.revision() && failed.revision() <= point.revision()))
                 .sorted(Comparator.comparing(snapshot -> snapshot.saved().isAfter(point.moment())))
                 .toList();
     }

@@ -29,6 +29,7 @@ final class ChangeChain implements RebuiltSnapshot.Changes {
         this.wanted = wanted;
         this.first = reader.series().last(file -> file.after() <= base.revision());
         this.last = reader.series().last(file -> file.after() < wanted);
+        this.reached = base.revision();
         this.seen = base.saved();
     }
 
@@ -39,18 +40,38 @@ final class ChangeChain implements RebuiltSnapshot.Changes {
      */
     static ChangeChain of(SeriesReader reader, SnapshotName base, long wanted) throws InterruptedException {
         ChangeChain chain = new ChangeChain(reader, base, wanted);
-        if (base.revision() < wanted) {
-            chain.check();
+        Optional<String> problem = chain.problem();
+        if (problem.isPresent()) {
+            if (chain.first >= 0) {
+                chain.read(_ -> {});
+            }
+            throw RestorePoint.brokenAfter(problem.get(), chain.reached, chain.seen);
         }
         return chain;
     }
 
-    private void check() throws InterruptedException {
+    /** Passes the revisions to {@code action}. Returns false if one of them is missing or damaged. */
+    static boolean replay(SeriesReader reader, SnapshotName base, long wanted, Consumer<SavedRevision> action)
+            throws InterruptedException {
+        ChangeChain chain = new ChangeChain(reader, base, wanted);
+        if (chain.problem().isPresent()) {
+            return false;
+        }
+        for (StoredChangeFile file : chain.files()) {
+            reader.place().readFetched(file, Optional.of(batch -> chain.takeRevisions(batch, action)));
+        }
+        return chain.reached == wanted;
+    }
+
+    private Optional<String> problem() throws InterruptedException {
+        if (base.revision() >= wanted) {
+            return Optional.empty();
+        }
         if (first < 0) {
             int number = reader.series().files().isEmpty()
                     ? 1
                     : reader.series().name(0).number() - 1;
-            throw RestorePoint.brokenAfter(reader.missing(number), base.revision(), base.saved());
+            return Optional.of(reader.missing(number));
         }
         reader.place().fetch(files());
         for (int index = first; index <= last; index++) {
@@ -58,12 +79,11 @@ final class ChangeChain implements RebuiltSnapshot.Changes {
             long end = Math.max(base.revision(), reader.lastRevision(index, read));
             if (end < wanted
                     && (index == last || reader.series().name(index + 1).after() > end)) {
-                String problem = reader.problemAfter(index, read)
-                        .orElse(reader.missing(reader.series().name(index).number() + 1));
-                read(_ -> {});
-                throw RestorePoint.brokenAfter(problem, reached, seen);
+                return Optional.of(reader.problemAfter(index, read)
+                        .orElse(reader.missing(reader.series().name(index).number() + 1)));
             }
         }
+        return Optional.empty();
     }
 
     /** With the file after the last one: the TTL of a lease is saved a moment after its first key. */
@@ -94,6 +114,10 @@ final class ChangeChain implements RebuiltSnapshot.Changes {
         } else {
             batch.leases().forEach(leases::putIfAbsent);
         }
+        takeRevisions(batch, action);
+    }
+
+    private void takeRevisions(ChangeBatch batch, Consumer<SavedRevision> action) {
         for (SavedRevision saved : batch.revisions()) {
             if (saved.revision() == reached + 1 && reached < wanted) {
                 action.accept(saved);

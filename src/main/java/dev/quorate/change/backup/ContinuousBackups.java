@@ -26,11 +26,25 @@ public record ContinuousBackups(QuorateHome home, Sessions sessions, SnapshotLoc
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** How far the backup in each of {@code places} is. */
+    /**
+     * How far each known backup of the cluster in use is.
+     *
+     * @param clusterId that the cluster reports; 0 if unknown
+     */
+    public List<BackupProgress> progress(long clusterId, Clock clock) throws InterruptedException {
+        return progress(known().all(), clusterId, clock);
+    }
+
+    /** How far the backup in each of {@code places} is, whichever cluster it is from. */
     public List<BackupProgress> progress(List<String> places, Clock clock) throws InterruptedException {
+        return progress(places, 0, clock);
+    }
+
+    /** How far the backup in each of {@code places} is. See {@link #progress(long, Clock)}. */
+    public List<BackupProgress> progress(List<String> places, long clusterId, Clock clock) throws InterruptedException {
         List<BackupProgress> progress = new ArrayList<>();
         for (String place : places) {
-            progress.add(BackupProgress.of(this, place, clock));
+            progress.add(BackupProgress.of(this, place, clusterId, clock));
         }
         return progress;
     }

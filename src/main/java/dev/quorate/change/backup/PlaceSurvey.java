@@ -2,15 +2,40 @@ package dev.quorate.change.backup;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 
 /**
  * What a place can restore.
  *
  * @param spans the oldest first
  * @param problems a sentence for each file that is damaged or missing
+ * @param checks the result for each snapshot that follows another one, by its location; only after a verification
  */
-public record PlaceSurvey(List<Span> spans, List<String> problems) {
+public record PlaceSurvey(List<Span> spans, List<String> problems, SequencedMap<String, SelfCheckResult> checks) {
+    public PlaceSurvey(List<Span> spans, List<String> problems) {
+        this(spans, problems, new LinkedHashMap<>());
+    }
+
+    /** What the comparison of the snapshots with the changes has found, apart from the {@link #problems}. */
+    public List<String> checkReport() {
+        if (checks.isEmpty()) {
+            return List.of("self-check unknown: it needs two snapshots of one series");
+        }
+        List<String> report = new ArrayList<>();
+        checks.forEach((snapshot, result) -> {
+            if (result == SelfCheckResult.UNKNOWN) {
+                report.add("warning: self-check unknown: " + result.describe(snapshot)
+                        + ", because some are missing or damaged");
+            }
+        });
+        report.add("self-check: %d of %d later snapshots equal the previous snapshot plus the saved changes"
+                .formatted(Collections.frequency(checks.values(), SelfCheckResult.PASSED), checks.size()));
+        return report;
+    }
 
     /** The latest point that can be restored, as a sentence. */
     public String latest() {
@@ -25,7 +50,9 @@ public record PlaceSurvey(List<Span> spans, List<String> problems) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     String.join("\n", problems) + "\n" + latest(),
-                    "put copies of these files there; otherwise only the spans that are shown can be restored");
+                    checks.containsValue(SelfCheckResult.FAILED)
+                            ? "restore only the spans that are shown, and run doctor to check whether the members have the same data"
+                            : "put copies of these files there; otherwise only the spans that are shown can be restored");
         }
     }
 }

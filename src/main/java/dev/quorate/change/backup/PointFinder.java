@@ -122,12 +122,20 @@ final class PointFinder {
     }
 
     private RestorePoint point(Instant moment) {
-        return new RestorePoint(
+        RestorePoint point = new RestorePoint(
                 series.id(),
                 header.map(ChangeHeader::clusterId).orElse(0L),
                 header.map(ChangeHeader::cluster).orElse(""),
                 revision,
                 moment,
                 List.of());
+        boolean doubtful = series.snapshots().reversed().stream()
+                .filter(snapshot -> snapshot.revision() <= revision)
+                .limit(1)
+                .anyMatch(base -> series.usesFailedChanges(base, revision));
+        return doubtful
+                ? point.warning(
+                        "the saved changes before this point failed the backup's self-check, so the cluster may never have had this state")
+                : point;
     }
 }

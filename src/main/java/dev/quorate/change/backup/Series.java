@@ -8,15 +8,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The files of one unbroken history, as their names describe them. All lists have the oldest first.
  *
  * @param missing snapshots of which only the manifest is left
+ * @param checks the recorded result for each of the snapshots
  */
 public record Series(
-        Instant id, List<SnapshotName> snapshots, List<SnapshotName> missing, List<StoredChangeFile> files) {
+        Instant id,
+        List<SnapshotName> snapshots,
+        List<SnapshotName> missing,
+        List<StoredChangeFile> files,
+        Map<SnapshotName, SelfCheckResult> checks) {
 
     private static final String MANIFEST = ".json";
 
@@ -28,6 +34,9 @@ public record Series(
                 .map(name -> name.substring(0, name.length() - MANIFEST.length()))
                 .filter(name -> !names.contains(name)));
         List<StoredChangeFile> files = files(names);
+        Map<SnapshotName, SelfCheckResult> checks = snapshots.stream()
+                .collect(
+                        Collectors.toMap(name -> name, name -> SelfCheckResult.recorded(name, names), (one, _) -> one));
         return Stream.concat(
                         snapshots.stream().map(SnapshotName::series),
                         files.stream().map(file -> file.name().series()))
@@ -43,7 +52,8 @@ public record Series(
                                 .toList(),
                         files.stream()
                                 .filter(each -> each.name().series().equals(id))
-                                .toList()))
+                                .toList(),
+                        checks))
                 .toList();
     }
 
@@ -95,5 +105,27 @@ public record Series(
                 ? -1
                 : last(file -> file.after() <= snapshots.getLast().revision());
         return first >= 0 && files.getLast().name().number() - name(first).number() < files.size() - first;
+    }
+
+    public SelfCheckResult check(SnapshotName snapshot) {
+        return checks.getOrDefault(snapshot, SelfCheckResult.UNKNOWN);
+    }
+
+    /** The snapshots that are known to differ from the previous one plus the saved changes. */
+    List<SnapshotName> mismatches() {
+        return snapshots.stream()
+                .filter(snapshot -> check(snapshot) == SelfCheckResult.FAILED)
+                .toList();
+    }
+
+    /** Whether the changes from {@code base} up to {@code revision} include some that failed the self-check. */
+    boolean usesFailedChanges(SnapshotName base, long revision) {
+        int index = snapshots.indexOf(base);
+        for (int next = index + 1; next < snapshots.size(); next++) {
+            if (snapshots.get(next - 1).revision() < revision && check(snapshots.get(next)) == SelfCheckResult.FAILED) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -3,12 +3,17 @@ package dev.quorate.change.backup;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.changes.BackupPosition;
 import dev.quorate.format.changes.ChangeFileSummary;
+import dev.quorate.format.snapshot.SnapshotFile;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 
 /** Finds the spans of a place. */
 final class SpanFinder {
@@ -17,15 +22,22 @@ final class SpanFinder {
     private static final int AT_ONCE = 32;
 
     private final PlaceFiles place;
+    private final Optional<BackupKeys> keys;
     private final boolean thorough;
+    private final SequencedMap<String, SelfCheckResult> checks = new LinkedHashMap<>();
+    private final Set<SnapshotName> mismatches = new HashSet<>();
     private final List<Span> spans = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private String gap = "";
 
-    /** @param thorough whether to read every file, and not only those at which the names show an end */
-    SpanFinder(PlaceFiles place, boolean thorough) {
+    /**
+     * @param keys if present, every file is read and each snapshot is compared with the changes before it; otherwise only those
+     *     files are read at which the names show an end
+     */
+    SpanFinder(PlaceFiles place, Optional<BackupKeys> keys) {
         this.place = place;
-        this.thorough = thorough;
+        this.keys = keys;
+        this.thorough = keys.isPresent();
     }
 
     PlaceSurvey survey(List<Series> all) throws InterruptedException {
@@ -37,7 +49,7 @@ final class SpanFinder {
                     .orElse("a new series was begun");
             follow(reader, usableSnapshots(reader));
         }
-        return new PlaceSurvey(List.copyOf(spans), List.copyOf(problems));
+        return new PlaceSurvey(List.copyOf(spans), List.copyOf(problems), checks);
     }
 
     private Deque<SnapshotName> usableSnapshots(SeriesReader reader) throws InterruptedException {
@@ -49,9 +61,10 @@ final class SpanFinder {
         Deque<SnapshotName> usable = new ArrayDeque<>();
         for (SnapshotName name : series.snapshots()) {
             try {
-                if (thorough) {
-                    place.discardCopies();
-                    place.verified(name);
+                SelfCheckResult found = keys.isPresent() ? verify(reader, name, keys.get()) : SelfCheckResult.UNKNOWN;
+                if (found == SelfCheckResult.FAILED || series.check(name) == SelfCheckResult.FAILED) {
+                    mismatches.add(name);
+                    problems.add(SelfCheckResult.FAILED.describe(reader.location(name.text())));
                 }
                 usable.add(name);
             } catch (DamagedException e) {
@@ -59,6 +72,26 @@ final class SpanFinder {
             }
         }
         return usable;
+    }
+
+    private SelfCheckResult verify(SeriesReader reader, SnapshotName name, BackupKeys loaded)
+            throws InterruptedException, DamagedException {
+        place.discardCopies();
+        List<SnapshotName> all = reader.series().snapshots();
+        if (name.equals(all.getFirst())) {
+            loaded.load(name, place.verified(name));
+            return SelfCheckResult.UNKNOWN;
+        }
+        String location = reader.location(name.text());
+        checks.put(location, SelfCheckResult.UNKNOWN);
+        SnapshotFile file = place.verified(name);
+        if (all.stream().noneMatch(loaded::isAt)) {
+            loaded.load(name, file);
+            return SelfCheckResult.UNKNOWN;
+        }
+        SelfCheckResult result = loaded.compareWith(reader, name, file);
+        checks.put(location, result);
+        return result;
     }
 
     /** Each run of files that continue each other makes a span, from the first snapshot within it. */
@@ -101,10 +134,21 @@ final class SpanFinder {
             SnapshotName alone = snapshots.removeFirst();
             add(alone, alone.revision(), alone.saved());
         }
-        if (!snapshots.isEmpty() && snapshots.getFirst().revision() <= last) {
-            add(snapshots.getFirst(), last, to);
-            snapshots.removeIf(snapshot -> snapshot.revision() <= last);
+        if (snapshots.isEmpty() || snapshots.getFirst().revision() > last) {
+            return;
         }
+        SnapshotName first = snapshots.removeFirst();
+        SnapshotName previous = first;
+        while (!snapshots.isEmpty() && snapshots.getFirst().revision() <= last) {
+            SnapshotName next = snapshots.removeFirst();
+            if (mismatches.contains(next)) {
+                add(first, previous.revision(), previous.saved());
+                gap = "the saved changes failed the self-check";
+                first = next;
+            }
+            previous = next;
+        }
+        add(first, last, to);
     }
 
     private void add(SnapshotName first, long last, Instant to) {

@@ -13,6 +13,9 @@ final class RcloneLog {
     private static final Pattern REQUEST_ID = Pattern.compile("(?i), (?:request|host) ?id: [^\\s,]*");
     private static final Pattern ONLY_COUNTS = Pattern.compile("failed to delete \\d+ files$");
 
+    private static final Pattern UNDECRYPTABLE =
+            Pattern.compile("\\S{22,}: Skipping undecryptable (?:file|dir) name: (?i:bad PKCS#7)");
+
     /** A cause may quote the whole answer of a server. */
     private static final int LONGEST_CAUSE = 500;
 
@@ -31,5 +34,10 @@ final class RcloneLog {
                 .reduce((_, later) -> later)
                 .map(entry -> Excerpt.within(OPERATION.matcher(entry).replaceFirst(""), LONGEST_CAUSE))
                 .orElse("");
+    }
+
+    /** The number of names in a debug log that have the form of encrypted names, but that crypt could not decrypt. */
+    static long undecryptableNames(String log) {
+        return UNDECRYPTABLE.matcher(log).results().count();
     }
 }

@@ -39,6 +39,9 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
     private static final Pattern LOCATION = Pattern.compile(PREFIX + "(\\w[\\w.+@ -]*:\\P{Cntrl}*)");
 
     private static final Duration LIMIT = Duration.ofHours(2);
+    /** For small requests, during which the backup agent saves no changes. */
+    private static final String SILENCE = "--timeout=30s";
+
     private static final int NO_DIRECTORY = 3;
     private static final int NO_PROGRAM = 127;
 
@@ -79,7 +82,7 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
     /** All files, whether they are snapshots or not; none if the directory does not exist. */
     private List<KeptSnapshot> files() throws InterruptedException {
         CommandResult listing =
-                attempt(command("lsjson", "--files-only", "--no-mimetype", "--use-server-modtime", remote));
+                attempt(command("lsjson", SILENCE, "--files-only", "--no-mimetype", "--use-server-modtime", remote));
         if (listing.status() == NO_DIRECTORY) {
             return List.of();
         }
@@ -136,7 +139,29 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
 
     @Override
     public void delete(List<String> names) throws InterruptedException {
-        withNames(names, command("delete", "--files-from-raw=-", "--no-traverse", remote));
+        withNames(names, command("delete", SILENCE, "--files-from-raw=-", "--no-traverse", remote));
+    }
+
+    /**
+     * rclone's crypt skips the names that it cannot decrypt, and says so only in its debug log. With a wrong password, the
+     * directory itself is not found either, so the root of the remote is examined. A few names decrypt to nonsense by chance.
+     */
+    @Override
+    public void requireDecryptable() throws InterruptedException {
+        String root = remote.substring(0, remote.indexOf(':', 1) + 1);
+        CommandResult remotes = attempt(command("listremotes", "--long"));
+        if (remotes.text().lines().noneMatch(line -> line.matches(Pattern.quote(root) + "\\s+crypt\\b.*"))) {
+            return;
+        }
+        CommandResult listing = attempt(withProgram(List.of("rclone", "-vv"), "lsf", SILENCE, root));
+        long skipped = RcloneLog.undecryptableNames(listing.errorText());
+        if (skipped > listing.text().lines().count()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "cannot decrypt the file names of %s%s (the password of this crypt remote is probably wrong)"
+                            .formatted(PREFIX, root),
+                    "check password and password2 of the remote with 'rclone config'; for a new backup with a new password, point the remote to an empty directory");
+        }
     }
 
     private void withNames(List<String> names, ShellCommand command) throws InterruptedException {
@@ -147,7 +172,7 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
 
     /** Stores a small file, which never reaches the disk of this machine. Gives up soon if the storage is silent. */
     public void store(byte[] content, String name) throws InterruptedException {
-        run(command("rcat", "--timeout=30s", "--streaming-upload-cutoff=" + (content.length + 1) + "B", path(name))
+        run(command("rcat", SILENCE, "--streaming-upload-cutoff=" + (content.length + 1) + "B", path(name))
                 .withInput(content));
     }
 
@@ -160,9 +185,15 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
     }
 
     private ShellCommand command(Object... arguments) {
-        Object[] words = Stream.concat(
-                        Stream.of("rclone", "--quiet", "--retries=1", "--low-level-retries=3", "--contimeout=10s"),
-                        Stream.of(arguments))
+        return withProgram(List.of("rclone", "--quiet"), arguments);
+    }
+
+    private ShellCommand withProgram(List<String> program, Object... arguments) {
+        Object[] words = Stream.of(
+                        program,
+                        List.of("--retries=1", "--low-level-retries=3", "--contimeout=10s"),
+                        List.of(arguments))
+                .flatMap(List::stream)
                 .toArray();
         return ShellCommand.changes("env", words).within(LIMIT).called("use " + PREFIX + remote);
     }

@@ -44,6 +44,13 @@ public interface SnapshotStorage {
      */
     Path fetchAll(List<String> names, Path directory) throws InterruptedException;
 
+    /**
+     * Distinguishes a directory without backups from one whose names cannot be decrypted.
+     *
+     * @throws OperatorException if the storage is encrypted with another password
+     */
+    default void requireDecryptable() throws InterruptedException {}
+
     default void delete(List<String> names) throws InterruptedException {
         for (String name : names) {
             delete(name);

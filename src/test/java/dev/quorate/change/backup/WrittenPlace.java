@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /** A place with one series, in which revision N puts the key N and is seen N minutes after {@link #START}. */
@@ -80,6 +81,12 @@ public final class WrittenPlace {
 
     /** Writes the snapshot of {@code revision}, with its manifest. */
     public Path snapshot(long revision) throws IOException, DamagedException {
+        return snapshot(snapshotName(revision), WrittenPlace::revision);
+    }
+
+    /** @param history gives the changes of each revision */
+    Path snapshot(SnapshotName name, LongFunction<SavedRevision> history) throws IOException, DamagedException {
+        long revision = name.revision();
         Path empty = directory.resolve("empty");
         try (BoltWriter writer = new BoltWriter(PrivateFiles.open(empty))) {
             for (String bucket : List.of("key", "lease", "meta")) {
@@ -87,25 +94,23 @@ public final class WrittenPlace {
             }
             writer.finish();
         }
-        Path file = directory.resolve(snapshotName(revision).text());
+        Path file = directory.resolve(name.text());
         try (BoltDatabase base = BoltDatabase.open(empty)) {
-            RebuiltSnapshot.write(base, upTo(revision), revision, file);
+            RebuiltSnapshot.write(base, upTo(revision, history), revision, file);
         }
         Files.delete(empty);
         Files.writeString(
                 SnapshotFolder.manifest(file),
                 "{\"saved\":\"%s\",\"cluster\":\"prod\",\"revision\":%d,\"sha256\":\"%s\"}"
-                        .formatted(time(revision), revision, new SnapshotFile(file).checkedDigest()));
+                        .formatted(name.saved().minusSeconds(1), revision, new SnapshotFile(file).checkedDigest()));
         return file;
     }
 
-    private static RebuiltSnapshot.Changes upTo(long revision) {
+    private static RebuiltSnapshot.Changes upTo(long revision, LongFunction<SavedRevision> history) {
         return new RebuiltSnapshot.Changes() {
             @Override
             public void forEach(Consumer<SavedRevision> action) {
-                LongStream.rangeClosed(2, revision)
-                        .mapToObj(WrittenPlace::revision)
-                        .forEach(action);
+                LongStream.rangeClosed(2, revision).mapToObj(history).forEach(action);
             }
 
             @Override

@@ -48,6 +48,6 @@ record DataExamination(
                 leases,
                 sizes.of(state.clusterId()),
                 sessions.current().cluster().flatMap(snapshots).map(LastSnapshot::saved),
-                backups.progress(backups.known().all(), clock));
+                backups.progress(state.clusterId(), clock));
     }
 }

@@ -30,6 +30,7 @@ record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Cloc
     private static void verify(Invocation line, BackupPlace place) throws InterruptedException {
         PlaceSurvey survey = place.verify();
         line.print(new SpansView(survey));
+        survey.checkReport().forEach(line::note);
         survey.requireWhole();
     }
 
@@ -46,6 +47,7 @@ record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Cloc
                 new SpansView(new PlaceSurvey(survey.spans(), List.of()))
                         .lines(place.location())
                         .forEach(line::note);
+                survey.checkReport().forEach(line::note);
                 survey.requireWhole();
             }
             RestorePoint point = PointFlags.point(line, place, clock);

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.snapshot.follow;
 
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.change.backup.ChangeFileName;
 import dev.quorate.change.snapshot.RcloneStorage;
@@ -11,9 +12,11 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Storage that rclone reaches, in which nothing can be appended. Each write is a piece of its own. A complete file is uploaded
@@ -22,9 +25,12 @@ import java.util.TreeMap;
 final class BucketTarget implements FollowTarget {
 
     private final RcloneStorage storage;
+    private final Consumer<String> note;
+    private boolean deleteFailed;
     private final Map<ChangeFileName, SortedMap<Long, byte[]>> pieces = new HashMap<>();
 
-    BucketTarget(RcloneStorage storage) {
+    BucketTarget(RcloneStorage storage, Consumer<String> note) {
+        this.note = note;
         this.storage = storage;
     }
 
@@ -59,8 +65,21 @@ final class BucketTarget implements FollowTarget {
         ByteBuffer whole = ByteBuffer.allocate(Math.toIntExact(offset + bytes.length));
         uploaded.headMap(offset).values().forEach(whole::put);
         storage.store(whole.put(bytes).array(), file.text());
-        storage.delete(uploaded.keySet().stream().map(file::piece).toList());
         pieces.remove(file);
+        deletePieces(uploaded.keySet().stream().map(file::piece).toList());
+    }
+
+    /** A bucket may refuse all deletions. The pieces then take space, but the backup is complete. */
+    private void deletePieces(List<String> names) throws InterruptedException {
+        try {
+            storage.delete(names);
+        } catch (OperatorException e) {
+            if (!deleteFailed) {
+                note.accept("warning: cannot delete the pieces of a complete change file: "
+                        + e.failure().what() + "; changes are still saved");
+            }
+            deleteFailed = true;
+        }
     }
 
     @Override

@@ -46,7 +46,7 @@ record ChangeCopier(
         HeapLimit heap = new HeapLimit();
         while (true) {
             heap.enforce();
-            timer.startIfDue();
+            timer.startIfDue(writer.revision());
             Duration pause = pace.changes().minusNanos(System.nanoTime() - begun);
             begun = System.nanoTime() + Math.max(0, pause.toNanos());
             if (copy(pause, begun - written >= pace.heartbeat().toNanos())) {
@@ -59,6 +59,7 @@ record ChangeCopier(
     /** Returns whether it has written. What was received before a failure is saved before that is thrown. */
     private boolean copy(Duration pause, boolean heartbeat) throws InterruptedException {
         feed.received().await(pause);
+        tools.clock().setBack().ifPresent(feed.received()::fail);
         Optional<RuntimeException> failure = feed.received().failure();
         ChangeBatch batch = feed.take(timer.newest().access());
         boolean needed = !batch.isHeartbeat() || (heartbeat && failure.isEmpty());

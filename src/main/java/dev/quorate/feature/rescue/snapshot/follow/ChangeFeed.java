@@ -2,7 +2,6 @@ package dev.quorate.feature.rescue.snapshot.follow;
 
 import dev.quorate.adapter.etcd.Access;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.WatchRequest;
 import dev.quorate.adapter.etcd.Watches;
@@ -33,6 +32,7 @@ final class ChangeFeed implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private Watches.@Nullable Watch watch;
     private volatile long access = BackupPosition.UNKNOWN;
+    private volatile long lastReading = System.nanoTime();
     private long readings;
 
     @FunctionalInterface
@@ -47,14 +47,16 @@ final class ChangeFeed implements AutoCloseable {
         this.leases = new LeaseTimes(client.leases());
     }
 
-    /** @throws GapException if the cluster is another one, or has gone back */
-    void start() {
+    /**
+     * @param request must begin with the saved revision
+     * @throws GapException if the cluster is another one, or has gone back
+     */
+    void start(WatchRequest request) {
         read();
-        Watches.Watch opened = client.watches()
-                .open(new WatchRequest(KeyRange.all(), received.revision(), false, false).inBackground(), answer -> {
-                    leases.notice(answer.events());
-                    received.accept(answer);
-                });
+        Watches.Watch opened = client.watches().open(request, answer -> {
+            leases.notice(answer.events());
+            received.accept(answer);
+        });
         watch = opened;
         repeat("follow watch", () -> {
             opened.await();
@@ -67,12 +69,23 @@ final class ChangeFeed implements AutoCloseable {
         });
     }
 
+    /** Saves the TTLs of all leases, because an earlier run may have saved keys without them. */
+    void saveAllLeases() {
+        leases.askForAll();
+    }
+
     /** Reads the revision of the cluster now, and checks that it continues what has been received. */
     void confirm() {
         long before = received.revision();
         Instant asked = clock.instant();
         received.confirm(
                 client.keys().range(RangeRequest.HEALTH.withCountOnly(true)).header(), asked, before);
+        lastReading = System.nanoTime();
+    }
+
+    /** The value of {@link System#nanoTime} when the cluster last answered and continued the received changes. */
+    long lastReading() {
+        return lastReading;
     }
 
     private void read() {

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.snapshot.follow;
 
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.change.backup.ChangeFileName;
 import dev.quorate.format.changes.ChangeBatch;
 import dev.quorate.format.changes.ChangeFrames;
@@ -58,6 +59,15 @@ final class ChangeFileWriter {
         return full;
     }
 
+    /** Like {@link #write}, for callbacks that cannot throw a checked exception. */
+    void writeUnchecked(ChangeBatch batch) {
+        try {
+            write(batch);
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
+    }
+
     /** Writes the last batch, and that the follower was stopped. */
     void stop(ChangeBatch batch) throws InterruptedException {
         if (!begun) {
@@ -85,5 +95,10 @@ final class ChangeFileWriter {
 
     ChangeFileName file() {
         return file;
+    }
+
+    /** The last revision that has been written. */
+    long revision() {
+        return revision;
     }
 }

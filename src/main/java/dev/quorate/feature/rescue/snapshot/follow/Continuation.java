@@ -5,6 +5,9 @@ import dev.quorate.change.backup.Series;
 import dev.quorate.change.backup.SeriesEnd;
 import dev.quorate.change.backup.SnapshotName;
 import dev.quorate.format.changes.BackupPosition;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,13 +20,17 @@ import java.util.Optional;
 record Continuation(
         SeriesSnapshots.Taken snapshot, ChangeFileName last, BackupPosition position, String gap, boolean whole) {
 
-    /** At the first snapshot of a series. */
-    static Continuation after(SeriesSnapshots.Taken snapshot, String gap) {
+    /**
+     * At the first snapshot of a series.
+     *
+     * @param begun when the snapshot was requested
+     */
+    static Continuation after(SeriesSnapshots.Taken snapshot, Instant begun, String gap) {
         SnapshotName name = snapshot.name();
         return new Continuation(
                 snapshot,
                 new ChangeFileName(name.series(), 0, name.revision(), name.saved()),
-                new BackupPosition(name.revision(), name.series(), BackupPosition.UNKNOWN, snapshot.access()),
+                new BackupPosition(name.revision(), begun, BackupPosition.UNKNOWN, snapshot.access()),
                 gap,
                 true);
     }
@@ -44,5 +51,15 @@ record Continuation(
                 end.position(),
                 end.header().gap(),
                 series.reachesItsEnd() && end.problem().isEmpty());
+    }
+
+    Continuation needingSnapshot() {
+        return new Continuation(snapshot, last, position, gap, false);
+    }
+
+    /** The latest time that the series has recorded. */
+    Instant latestTime() {
+        return Collections.max(
+                List.of(position.complete(), last.begun(), snapshot.name().saved()));
     }
 }

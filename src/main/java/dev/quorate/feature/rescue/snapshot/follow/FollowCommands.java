@@ -28,7 +28,10 @@ public record FollowCommands(SharedServices shared, SnapshotSaving saving) imple
             Duration.ofHours(1),
             "time between two snapshots");
     private static final Flag<Integer> KEEP = Flag.value(
-            "keep", ValueTypes.COUNT, 24, "how many of the newest snapshots stay, with the changes after them");
+            "keep",
+            ValueTypes.COUNT,
+            24,
+            "how many snapshots are kept; this many times --every can always be restored");
     private static final Flag<Duration> WITHIN =
             Flag.value("within", ValueTypes.DURATION, Duration.ZERO, "snapshots younger than this stay too: 7d");
     private static final Flag<Optional<String>> NAME = Flag.optional(

@@ -6,6 +6,8 @@ import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.change.backup.KnownPlaces;
+import dev.quorate.change.home.ClusterHome;
+import dev.quorate.change.identity.RecordCopies;
 import dev.quorate.change.snapshot.LocalStorage;
 import dev.quorate.change.snapshot.RcloneStorage;
 import dev.quorate.feature.SharedServices;
@@ -24,7 +26,7 @@ record FollowLine(SharedServices shared, SnapshotSaving saving) {
     /** A directory is created only now: one that disappears later may be a disk that is no longer mounted. */
     void follow(Invocation line, String word, Optional<String> name, FollowSettings settings)
             throws InterruptedException {
-        Supplier<FollowTarget> targets = targets(word);
+        Supplier<FollowTarget> targets = targets(word, line);
         if (line.dryRun()) {
             line.note("would save a snapshot and all later changes to "
                     + targets.get().place());
@@ -44,15 +46,19 @@ record FollowLine(SharedServices shared, SnapshotSaving saving) {
                     saving.save(file, note);
                     return file;
                 }),
+                () -> session.cluster()
+                        .flatMap(cluster ->
+                                RecordCopies.in(new ClusterHome(shared.home().cluster(cluster)).identity())),
                 shared.home(),
-                shared.clock(),
+                new AgentClock(shared.clock()),
                 line::note);
         new Follower(targets, settings, tools, KnownPlaces.of(shared.home(), session)::add).run();
     }
 
     void forget(Invocation line, String word) throws InterruptedException {
         KnownPlaces known = shared.backups().known();
-        String place = known.all().contains(word) ? word : targets(word).get().place();
+        String place =
+                known.all().contains(word) ? word : targets(word, line).get().place();
         if (!known.all().contains(place)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -68,7 +74,7 @@ record FollowLine(SharedServices shared, SnapshotSaving saving) {
         line.note((line.dryRun() ? "would forget " : "forgot ") + place + "; its files stay");
     }
 
-    private Supplier<FollowTarget> targets(String word) throws InterruptedException {
+    private Supplier<FollowTarget> targets(String word, Invocation line) throws InterruptedException {
         if (word.isEmpty() || word.chars().anyMatch(Character::isISOControl)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -78,7 +84,7 @@ record FollowLine(SharedServices shared, SnapshotSaving saving) {
         return switch (shared.backups().locations().directory(word)) {
             case LocalStorage local ->
                 () -> new DirectoryTarget(local.directory().toAbsolutePath().normalize());
-            case RcloneStorage bucket -> () -> new BucketTarget(bucket);
+            case RcloneStorage bucket -> () -> new BucketTarget(bucket, line::note);
             default ->
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,

@@ -1,12 +1,14 @@
 package dev.quorate.feature.rescue.snapshot.follow;
 
 import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.backup.BackupPlace;
 import dev.quorate.change.backup.Series;
 import dev.quorate.change.backup.SeriesEnd;
 import dev.quorate.format.changes.ChangeHeader;
+import dev.quorate.format.snapshot.SnapshotFile;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -28,12 +30,25 @@ final class Follower {
     private final FollowSettings settings;
     private final FollowerTools tools;
     private final Consumer<String> remember;
+    private final HistoryCheck history;
+    private final DestinationOwner owner;
+    private final WatchStalls stalls = new WatchStalls();
 
     /** Whether it has ever saved to the place. Until then a failure ends it, as the line may be wrong. */
     private boolean started;
 
+    private boolean remembered;
+
+    /** Whether a backlog has been copied from a snapshot since it last followed. The rest is left to the watch. */
+    private boolean caughtUp;
+
     private Optional<String> gap = Optional.empty();
+    private boolean gapReported;
     private String problem = "";
+
+    /** The ID of the cluster that may begin the next series. */
+    private long accepted;
+
     private Duration snapshotPause = Duration.ZERO;
 
     /** @param remember receives the place once it has a backup */
@@ -42,17 +57,20 @@ final class Follower {
         this.settings = settings;
         this.tools = tools;
         this.remember = remember;
+        this.history = new HistoryCheck(tools);
+        this.owner = new DestinationOwner(tools);
     }
 
     /** Returns when it is interrupted and has saved what it had received. */
     void run() throws InterruptedException {
         while (true) {
             try {
-                follow(targets.get());
-                return;
+                if (follow(targets.get())) {
+                    return;
+                }
             } catch (GapException e) {
                 gap = Optional.of(e.reason());
-                tools.note().accept("warning: the backup has a gap: " + e.reason() + "; a new series begins");
+                gapReported = false;
             } catch (OperatorException e) {
                 if (!started) {
                     throw e;
@@ -78,70 +96,168 @@ final class Follower {
                 .collect(Collectors.joining(" "));
     }
 
-    private void follow(FollowTarget target) throws InterruptedException {
+    /** Returns true if it was stopped, and false if it must read again where the destination ends. */
+    private boolean follow(FollowTarget target) throws InterruptedException {
         try (PlaceClaim claim = PlaceClaim.take(target, tools.home())) {
             SeriesSnapshots snapshots = new SeriesSnapshots(target, settings, tools);
-            Continuation from = continuation(snapshots, claim);
-            try (ChangeFeed feed =
-                    new ChangeFeed(tools.client().get(), from.snapshot().clusterId(), from.position(), tools.clock())) {
-                feed.start();
-                try (SnapshotTimer timer = new SnapshotTimer(snapshots, feed, from.snapshot())) {
-                    if (!from.whole()) {
-                        timer.hurry();
-                    }
-                    ChangeFileWriter writer = new ChangeFileWriter(
-                            target,
-                            from.last(),
-                            file -> new ChangeHeader(
-                                    file.text(),
-                                    tools.cluster(),
-                                    from.snapshot().clusterId(),
-                                    claim.follower(),
-                                    timer.newest().name().text(),
-                                    from.gap()),
-                            tools.clock());
-                    new ChangeCopier(target, feed, timer, writer, tools).run(() -> following(target, from));
-                }
+            Optional<Series> newest;
+            Optional<Continuation> from;
+            try (BackupPlace place = new BackupPlace(target.storage(), tools.home())) {
+                newest = place.newest();
+                from = continuation(place, claim);
+            }
+            if (from.isEmpty()) {
+                beginSeries(snapshots, claim, newest);
+                return true;
+            }
+            if (catchUp(snapshots, claim, from.get())) {
+                return false;
+            }
+            try (ChangeFeed feed = feed(from.get())) {
+                feed.start(stalls.requestFrom(from.get().position().revision()));
+                feed.saveAllLeases();
+                copy(snapshots, claim, from.get(), feed, _ -> {});
+                return true;
             }
         }
     }
 
-    private Continuation continuation(SeriesSnapshots snapshots, PlaceClaim claim) throws InterruptedException {
-        Optional<Series> newest;
-        try (BackupPlace place = new BackupPlace(snapshots.target().storage(), tools.home())) {
-            newest = place.newest();
-            Optional<SeriesEnd> end = place.end();
-            end.ifPresent(
-                    found -> claim.requireNoOtherFollower(found, tools.clock().instant()));
+    /** Empty if a new series must begin, and this cluster may begin it. */
+    private Optional<Continuation> continuation(BackupPlace place, PlaceClaim claim) throws InterruptedException {
+        Optional<SeriesEnd> end = place.end();
+        tools.clock().continueFrom(Instant.EPOCH);
+        end.ifPresent(found -> claim.requireNoOtherFollower(found, tools.clock().instant()));
+        if (gap.isEmpty()) {
             end.flatMap(SeriesEnd::problem).ifPresent(what -> tools.note().accept("warning: " + what));
-            if (newest.isEmpty() && started && gap.isEmpty()) {
+            if (place.isEmpty() && started) {
                 throw new GapException("the earlier files have disappeared from the place");
             }
-            if (newest.isPresent() && gap.isEmpty()) {
-                return Continuation.of(newest.get(), end);
-            }
         }
-        return beginSeries(snapshots, newest);
+        if (gap.isEmpty() && !place.isEmpty()) {
+            Continuation from =
+                    history.require(place, Continuation.of(place.newest().orElseThrow(), end), header());
+            tools.clock().continueFrom(from.latestTime());
+            tools.clock().setBack().ifPresent(reason -> {
+                throw reason;
+            });
+            return Optional.of(from);
+        }
+        // After a refusal the gap is forgotten, because the cluster that owns the destination may return.
+        Optional<String> reason = gap;
+        ResponseHeader cluster = header();
+        gap = Optional.empty();
+        owner.require(place, cluster, claim.follower());
+        gap = reason;
+        accepted = cluster.clusterId();
+        return Optional.empty();
     }
 
-    private Continuation beginSeries(SeriesSnapshots snapshots, Optional<Series> before) throws InterruptedException {
-        tools.client().get().keys().range(RangeRequest.HEALTH);
-        Sleeper.real().sleep(snapshotPause);
-        snapshotPause = Collections.min(List.of(snapshotPause.multipliedBy(2).plusSeconds(1), LONGEST_SNAPSHOT_PAUSE));
+    private ResponseHeader header() {
+        return tools.client().get().keys().range(RangeRequest.HEALTH).header();
+    }
+
+    private void beginSeries(SeriesSnapshots snapshots, PlaceClaim claim, Optional<Series> before)
+            throws InterruptedException {
+        if (gap.isPresent() && !gapReported) {
+            tools.note().accept("warning: the backup has a gap: " + gap.get() + "; a new series begins");
+            gapReported = true;
+        }
+        pauseBeforeSnapshot();
         Instant now = tools.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         Instant id = before.map(series -> series.id().plusMillis(1))
                 .filter(now::isBefore)
                 .orElse(now);
-        Continuation first = Continuation.after(snapshots.take(id, _ -> {}), gap.orElse(""));
-        gap = Optional.empty();
-        return first;
+        try (SeriesSnapshots.Draft draft = snapshots.download(id);
+                ChangeSpool spool = new ChangeSpool(tools.home())) {
+            draft.requireCluster(accepted);
+            Continuation from = Continuation.after(draft.taken(), now, gap.orElse(""));
+            try (ChangeFeed feed = feed(from)) {
+                feed.start(new WatchStalls().requestFrom(from.position().revision()));
+                spool.during(() -> snapshots.keep(draft), feed, draft.taken().access());
+                gap = Optional.empty();
+                started |= feed.received().failure().isPresent(); // The command is right: its snapshot has been saved.
+                draft.deleteFiles();
+                copy(snapshots, claim, from, feed, spool::drainTo);
+            }
+        }
+    }
+
+    /** Returns whether it has saved a long backlog. */
+    private boolean catchUp(SeriesSnapshots snapshots, PlaceClaim claim, Continuation from)
+            throws InterruptedException {
+        long saved = from.position().revision();
+        long backlog = header().revision() - saved;
+        if (caughtUp || backlog < SnapshotBacklog.LEAST_REVISIONS || history.isCompacted(saved)) {
+            return false;
+        }
+        pauseBeforeSnapshot();
+        try (SeriesSnapshots.Draft draft = snapshots.download(from.last().series())) {
+            draft.requireCluster(from.snapshot().clusterId());
+            tools.note()
+                    .accept("catching up on %d revisions from the history in a temporary snapshot".formatted(backlog));
+            ChangeFileWriter writer = writer(claim, from, from::snapshot);
+            new SnapshotBacklog(writer, from.position(), draft.taken().name().saved())
+                    .copy(new SnapshotFile(draft.file()));
+        }
+        history.confirmedAt(System.nanoTime());
+        caughtUp = true;
+        return true;
+    }
+
+    /** Repeated failures must not make the cluster send one snapshot after another. */
+    private void pauseBeforeSnapshot() throws InterruptedException {
+        Sleeper.real().sleep(snapshotPause);
+        snapshotPause = Collections.min(List.of(snapshotPause.multipliedBy(2).plusSeconds(1), LONGEST_SNAPSHOT_PAUSE));
+    }
+
+    private ChangeFeed feed(Continuation from) {
+        return new ChangeFeed(tools.client().get(), from.snapshot().clusterId(), from.position(), tools.clock());
+    }
+
+    private ChangeFileWriter writer(PlaceClaim claim, Continuation from, Supplier<SeriesSnapshots.Taken> newest) {
+        return new ChangeFileWriter(
+                claim.target(),
+                from.last(),
+                file -> new ChangeHeader(
+                        file.text(),
+                        tools.cluster(),
+                        from.snapshot().clusterId(),
+                        claim.follower(),
+                        newest.get().name().text(),
+                        from.gap()),
+                tools.clock());
+    }
+
+    /** @param earlier writes the changes that have been taken from {@code feed} already */
+    private void copy(
+            SeriesSnapshots snapshots,
+            PlaceClaim claim,
+            Continuation from,
+            ChangeFeed feed,
+            Consumer<ChangeFileWriter> earlier)
+            throws InterruptedException {
+        try (SnapshotTimer timer = new SnapshotTimer(snapshots, feed, from.snapshot())) {
+            if (!from.whole()) {
+                timer.hurry();
+            }
+            ChangeFileWriter writer = writer(claim, from, timer::newest);
+            earlier.accept(writer);
+            new ChangeCopier(claim.target(), feed, timer, writer, tools).run(() -> following(claim.target(), from));
+        } finally {
+            history.confirmedAt(feed.lastReading());
+            if (feed.received().hasStalled()) {
+                stalls.add(feed.received().revision());
+            }
+        }
     }
 
     private void following(FollowTarget target, Continuation from) {
-        if (!started) {
+        if (!remembered) {
             remember.accept(target.place());
         }
+        remembered = true;
         started = true;
+        caughtUp = false;
         problem = "";
         snapshotPause = Duration.ZERO;
         tools.note()

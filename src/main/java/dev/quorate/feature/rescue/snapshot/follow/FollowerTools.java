@@ -1,8 +1,9 @@
 package dev.quorate.feature.rescue.snapshot.follow;
 
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.change.identity.ClusterRecord;
 import dev.quorate.session.QuorateHome;
-import java.time.Clock;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -12,12 +13,14 @@ import java.util.function.Supplier;
  * @param client gives the client of the cluster, which is a new one after its certificates were renewed
  * @param cluster its name
  * @param snapshots saves a snapshot and its manifest
+ * @param record reads what this machine has recorded about the cluster and its recoveries
  * @param note receives messages for the operator
  */
 record FollowerTools(
         Supplier<EtcdClient> client,
         String cluster,
         SnapshotSaving snapshots,
+        Supplier<Optional<ClusterRecord>> record,
         QuorateHome home,
-        Clock clock,
+        AgentClock clock,
         Consumer<String> note) {}

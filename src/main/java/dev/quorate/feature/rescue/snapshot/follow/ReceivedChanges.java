@@ -24,8 +24,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class ReceivedChanges {
 
-    private static final long MOST_BYTES = 2_500_000;
+    static final long MOST_BYTES = 2_500_000;
     private static final Duration LONGEST_STALL = Duration.ofSeconds(20);
+
+    /** The time that etcd needs for a fragment grows with the square of its events. Larger ones do not count as progress. */
+    private static final int MOST_EVENTS_OF_FAST_FRAGMENT = 10_000;
 
     private final long clusterId;
     private final Clock clock;
@@ -35,6 +38,7 @@ final class ReceivedChanges {
     private long revision;
     private long fingerprint;
     private boolean compared;
+    private boolean stalled;
     private long term;
     private Instant complete;
     private Instant active;
@@ -57,13 +61,12 @@ final class ReceivedChanges {
     /** Takes an answer of the watch. */
     synchronized void accept(WatchResponse answer) {
         if (answer.compactRevision() > 0) {
-            throw new GapException(
-                    "revisions up to " + answer.compactRevision() + " were compacted before they were saved");
+            throw HistoryCheck.compacted(answer.compactRevision());
         }
         if (answer.canceled()) {
             throw OperatorException.of(ExitCode.ERROR, "etcd ended the watch: " + answer.cancelReason());
         }
-        requireCluster(answer.header());
+        HistoryCheck.requireId(clusterId, answer.header());
         if (answer.header().raftTerm() < term) {
             throw OperatorException.of(ExitCode.ERROR, "the watch went on with a member of an older raft term");
         }
@@ -77,6 +80,9 @@ final class ReceivedChanges {
         }
         if (!answer.fragment() && !unfinished.isEmpty()) {
             finish(seen);
+        }
+        if (answer.fragment() && answer.events().size() <= MOST_EVENTS_OF_FAST_FRAGMENT) {
+            active = seen;
         }
     }
 
@@ -108,8 +114,7 @@ final class ReceivedChanges {
     /** A cluster that was restored or built again can have the same ID and the same revisions. */
     private void compareOnce(long found) {
         if (!compared && fingerprint != BackupPosition.UNKNOWN && found != fingerprint) {
-            throw new GapException(
-                    "the cluster has another history: its revision " + revision + " is not the saved one");
+            throw HistoryCheck.otherHistory(revision);
         }
         compared = true;
     }
@@ -136,14 +141,13 @@ final class ReceivedChanges {
      * @param before the revision that had been received by then
      */
     synchronized void confirm(ResponseHeader header, Instant asked, long before) {
-        requireCluster(header);
-        if (header.revision() < before) {
-            throw new GapException("the cluster went back from revision " + before + " to " + header.revision());
-        }
+        HistoryCheck.requireId(clusterId, header);
+        HistoryCheck.requireRevision(before, header);
         if (awaited.isEmpty()) {
             awaited = Optional.of(new Reading(header.revision(), asked));
             active = asked;
         } else if (revisions.isEmpty() && active.plus(LONGEST_STALL).isBefore(asked)) {
+            stalled = true;
             throw OperatorException.of(ExitCode.ERROR, "the watch reports nothing after revision " + revision);
         }
         settle();
@@ -156,10 +160,13 @@ final class ReceivedChanges {
         }
     }
 
-    private void requireCluster(ResponseHeader header) {
-        if (header.clusterId() != clusterId) {
-            throw new GapException("the cluster ID changed from %x to %x".formatted(clusterId, header.clusterId()));
-        }
+    /** Whether the watch was given up because it reported nothing while the cluster's revision rose. */
+    synchronized boolean hasStalled() {
+        return stalled;
+    }
+
+    synchronized boolean isFull() {
+        return bytes >= MOST_BYTES;
     }
 
     /** Ends the receiving. What has come so far can still be taken. The first failure counts. */

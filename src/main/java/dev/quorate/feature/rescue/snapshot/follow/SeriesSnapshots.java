@@ -2,7 +2,12 @@ package dev.quorate.feature.rescue.snapshot.follow;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.change.backup.BackupKeys;
+import dev.quorate.change.backup.BackupPlace;
 import dev.quorate.change.backup.Pruning;
+import dev.quorate.change.backup.SelfCheckResult;
+import dev.quorate.change.backup.Series;
 import dev.quorate.change.backup.SnapshotName;
 import dev.quorate.change.snapshot.KeptSnapshot;
 import dev.quorate.change.snapshot.SnapshotFolder;
@@ -10,12 +15,15 @@ import dev.quorate.change.snapshot.SnapshotManifest;
 import dev.quorate.change.snapshot.WorkDirectory;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Quoting;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.function.LongConsumer;
+import java.util.Optional;
 
 /** Saves the snapshots of a follower, and deletes the old ones. */
 record SeriesSnapshots(FollowTarget target, FollowSettings settings, FollowerTools tools) {
@@ -25,27 +33,90 @@ record SeriesSnapshots(FollowTarget target, FollowSettings settings, FollowerToo
      */
     record Taken(SnapshotName name, long clusterId, long access) {}
 
-    /** @param check throws if a snapshot of the cluster with this ID does not belong to {@code series} */
-    Taken take(Instant series, LongConsumer check) throws InterruptedException {
+    /** A snapshot that has been downloaded from the cluster. Closing it deletes the file, unless it has been kept. */
+    record Draft(WorkDirectory work, Path file, Taken taken) implements AutoCloseable {
+        void requireCluster(long clusterId) {
+            if (taken.clusterId() != clusterId) {
+                throw OperatorException.of(
+                        ExitCode.ERROR, "the snapshot is from another cluster, %x".formatted(taken.clusterId()));
+            }
+        }
+
+        @Override
+        public void close() {
+            try (work) {
+                deleteFiles();
+            }
+        }
+
+        void deleteFiles() {
+            for (Path each : List.of(file, SnapshotFolder.manifest(file))) {
+                SnapshotFaults.reading(each, () -> Files.deleteIfExists(each));
+            }
+        }
+    }
+
+    Draft download(Instant series) throws InterruptedException {
         long access = ChangeFeed.accessOf(tools.client().get());
+        WorkDirectory work = WorkDirectory.in(tools.home());
+        Path file = target.draft(work);
+        try {
+            tools.snapshots().save(file, this::noteWarning);
+            SnapshotManifest manifest = manifest(file);
+            var name = new SnapshotName(
+                    series, manifest.revision(), tools.clock().instant().truncatedTo(ChronoUnit.MILLIS));
+            return new Draft(work, file, new Taken(name, Long.parseUnsignedLong(manifest.clusterId(), 16), access));
+        } catch (RuntimeException | InterruptedException e) {
+            work.close();
+            SnapshotFaults.reading(file, () -> Files.deleteIfExists(file));
+            throw e;
+        }
+    }
+
+    /** Moves the snapshot into the destination. */
+    void keep(Draft draft) throws InterruptedException {
+        SnapshotName name = draft.taken().name();
+        long size = draft.file().toFile().length();
+        target.keep(draft.file(), name.text());
+        target.keep(SnapshotFolder.manifest(draft.file()), name.text() + ".json");
+        tools.note().accept("saved a snapshot of revision %d, %s".formatted(name.revision(), ByteSize.text(size)));
+    }
+
+    /**
+     * Reads the newest snapshot and the changes before it back from the destination, compares them, and records the result there.
+     *
+     * @param keys left by the previous check, which saves reading the previous snapshot again
+     */
+    void check(BackupKeys keys) throws InterruptedException {
+        try (BackupPlace place = new BackupPlace(target.storage(), tools.home())) {
+            Optional<Series> series =
+                    place.newest().filter(newest -> newest.snapshots().size() > 1);
+            if (series.isEmpty() || series.get().check(series.get().snapshots().getLast()) != SelfCheckResult.UNKNOWN) {
+                return;
+            }
+            SnapshotName newest = series.get().snapshots().getLast();
+            SelfCheckResult result = place.comparison(series.get(), keys).checkNewest();
+            if (result != SelfCheckResult.PASSED) {
+                tools.note()
+                        .accept("warning: self-check %s: %s; run snapshot verify %s"
+                                .formatted(result.text(), result.describe(newest.text()), Quoting.of(target.place())));
+            }
+            if (result != SelfCheckResult.UNKNOWN) {
+                store(result.fileName(newest), result.describe(newest.text()) + "\n");
+            }
+        }
+    }
+
+    private void store(String name, String text) throws InterruptedException {
         try (WorkDirectory work = WorkDirectory.in(tools.home())) {
             Path draft = target.draft(work);
             try {
-                tools.snapshots().save(draft, this::noteWarning);
-                SnapshotManifest manifest = manifest(draft);
-                long clusterId = Long.parseUnsignedLong(manifest.clusterId(), 16);
-                check.accept(clusterId);
-                var name = new SnapshotName(
-                        series, manifest.revision(), tools.clock().instant().truncatedTo(ChronoUnit.MILLIS));
-                target.keep(draft, name.text());
-                target.keep(SnapshotFolder.manifest(draft), name.text() + ".json");
-                tools.note()
-                        .accept("saved a snapshot of revision %d, %s"
-                                .formatted(name.revision(), ByteSize.text(manifest.size())));
-                return new Taken(name, clusterId, access);
-            } finally {
-                SnapshotFaults.reading(draft, () -> Files.deleteIfExists(draft));
+                Files.deleteIfExists(draft);
+                PrivateFiles.write(draft, text.getBytes(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                throw SnapshotFaults.unwritable(draft, e);
             }
+            target.keep(draft, name);
         }
     }
 
@@ -65,13 +136,12 @@ record SeriesSnapshots(FollowTarget target, FollowSettings settings, FollowerToo
                         "cannot record which cluster the snapshot is from: its member is silent, or the disk is full"));
     }
 
-    /** Leaves alone the snapshots that others have put into the place. */
     void prune() throws InterruptedException {
-        List<KeptSnapshot> own = target.storage().newestFirst().stream()
-                .filter(snapshot -> SnapshotName.parse(snapshot.name()).isPresent())
-                .toList();
-        Pruning pruning = Pruning.of(
-                target.storage(), own, settings.retention(), tools.clock().instant());
+        Pruning pruning = Pruning.ofAgent(
+                target.storage(),
+                settings.retention(),
+                settings.span(),
+                tools.clock().instant());
         if (!pruning.isEmpty()) {
             pruning.apply();
             tools.note().accept("deleted " + pruning.text());

@@ -1,15 +1,16 @@
 package dev.quorate.feature.rescue.snapshot.follow;
 
 import dev.quorate.base.concurrent.Daemons;
-import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.concurrent.Lazy;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.backup.BackupKeys;
 import dev.quorate.format.changes.BackupPosition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Saves the next snapshot of a series when it is due, on another thread, so that changes are saved meanwhile. */
+/** Saves the next snapshot of a series when it is due, and checks it, on another thread, so that changes are saved meanwhile. */
 final class SnapshotTimer implements AutoCloseable {
 
     /** After a failure. */
@@ -23,10 +24,17 @@ final class SnapshotTimer implements AutoCloseable {
     private final SeriesSnapshots snapshots;
     private final ChangeFeed feed;
     private final Clock clock;
+    private final Lazy<BackupKeys> keys;
     private volatile SeriesSnapshots.Taken newest;
     private volatile Instant due;
     private volatile Instant accessDue = Instant.EPOCH;
+    private volatile boolean checkDue = true;
     private Thread thread;
+
+    @FunctionalInterface
+    private interface Task {
+        void run() throws InterruptedException;
+    }
 
     /** Begins by pruning, which makes room in a place that is full. */
     SnapshotTimer(SeriesSnapshots snapshots, ChangeFeed feed, SeriesSnapshots.Taken newest) {
@@ -34,8 +42,9 @@ final class SnapshotTimer implements AutoCloseable {
         this.feed = feed;
         this.clock = snapshots.tools().clock();
         this.newest = newest;
+        this.keys = new Lazy<>(() -> new BackupKeys(snapshots.tools().home()));
         this.due = newest.name().saved().plus(snapshots.settings().every());
-        this.thread = Daemons.start("follow snapshot", () -> work(false));
+        this.thread = start(snapshots::prune);
     }
 
     SeriesSnapshots.Taken newest() {
@@ -47,40 +56,65 @@ final class SnapshotTimer implements AutoCloseable {
         due = Instant.EPOCH;
     }
 
-    void startIfDue() {
+    /** @param saved the last revision in the destination; a snapshot is checked when the changes have reached it */
+    void startIfDue(long saved) {
+        if (thread.isAlive()) {
+            return;
+        }
         Instant now = clock.instant();
         boolean otherAccess = feed.access() != BackupPosition.UNKNOWN && feed.access() != newest.access();
-        if (!thread.isAlive() && (now.isAfter(due) || (otherAccess && now.isAfter(accessDue)))) {
+        if (checkDue && saved >= newest.name().revision()) {
+            checkDue = false;
+            thread = start(this::checkAndPrune);
+        } else if (now.isAfter(due) || (otherAccess && now.isAfter(accessDue))) {
             accessDue = now.plus(ACCESS_PAUSE);
-            thread = Daemons.start("follow snapshot", () -> work(true));
+            thread = start(this::save);
         }
     }
 
-    private void work(boolean save) {
-        try {
-            if (save) {
-                Duration every = snapshots.settings().every();
-                due = clock.instant().plus(every.compareTo(PAUSE) < 0 ? every : PAUSE);
-                newest = snapshots.take(newest.name().series(), this::requireSameHistory);
-                due = newest.name().saved().plus(every);
+    private void save() throws InterruptedException {
+        Duration every = snapshots.settings().every();
+        due = clock.instant().plus(every.compareTo(PAUSE) < 0 ? every : PAUSE);
+        if (checkDue) {
+            attempt(
+                    snapshots
+                            ::prune); // The changes have not reached the last snapshot, so nothing was pruned after it.
+        }
+        try (SeriesSnapshots.Draft draft = snapshots.download(newest.name().series())) {
+            feed.confirm();
+            feed.received().requireWorking();
+            draft.requireCluster(newest.clusterId());
+            snapshots.keep(draft);
+            newest = draft.taken();
+        }
+        due = newest.name().saved().plus(every);
+        checkDue = true;
+    }
+
+    private void checkAndPrune() throws InterruptedException {
+        attempt(() -> snapshots.check(keys.get()));
+        snapshots.prune();
+    }
+
+    private Thread start(Task task) {
+        return Daemons.start("follow snapshot", () -> {
+            try {
+                attempt(task);
+            } catch (InterruptedException e) {
+                feed.received().fail(new Interruption(e));
+            } catch (RuntimeException e) {
+                feed.received().fail(e);
             }
-            snapshots.prune();
+        });
+    }
+
+    private void attempt(Task task) throws InterruptedException {
+        try {
+            task.run();
         } catch (OperatorException e) {
             if (feed.received().failure().isEmpty()) {
                 snapshots.tools().note().accept("warning: " + e.failure().what() + "; changes are still saved");
             }
-        } catch (InterruptedException e) {
-            feed.received().fail(new Interruption(e));
-        } catch (RuntimeException e) {
-            feed.received().fail(e);
-        }
-    }
-
-    private void requireSameHistory(long clusterId) {
-        feed.confirm();
-        feed.received().requireWorking();
-        if (clusterId != newest.clusterId()) {
-            throw OperatorException.of(ExitCode.ERROR, "the snapshot is from another cluster, %x".formatted(clusterId));
         }
     }
 
@@ -92,5 +126,6 @@ final class SnapshotTimer implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+        keys.ifMade(BackupKeys::close);
     }
 }

@@ -11,6 +11,7 @@ import dev.quorate.adapter.etcd.WatchResponse;
 import dev.quorate.format.changes.BackupPosition;
 import dev.quorate.format.changes.ChangeBatch;
 import dev.quorate.testing.MovableClock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,17 @@ class ReceivedChangesTest {
 
         assertThatThrownBy(() -> received.confirm(header(CLUSTER, 9), START.plusSeconds(21), 5))
                 .hasMessage("the watch reports nothing after revision 5");
+    }
+
+    @Test
+    void waitsForALargeRevisionAsLongAsItsFragmentsArrive() {
+        received.confirm(header(CLUSTER, 6), START, 5);
+        clock.advance(Duration.ofSeconds(15));
+        received.accept(answer(true, 6));
+
+        received.confirm(header(CLUSTER, 6), START.plusSeconds(21), 5);
+
+        assertThat(received.hasStalled()).isFalse();
     }
 
     private static ResponseHeader header(long cluster, long revision) {

@@ -1,0 +1,102 @@
+package dev.quorate.change.backup;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.PointInTime;
+import dev.quorate.kernel.output.Quoting;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Finds the series that has a time. Within a series, times only increase. If the clock was set back, a new series began, and
+ * two series can have the same time. It then means the first moment at which the clock showed it.
+ */
+record TimeLookup(PlaceFiles files, List<Series> series) {
+
+    /** See {@link BackupPlace#at}. */
+    RestorePoint at(Instant time) throws InterruptedException {
+        int index = series.size() - 1;
+        while (index >= 0 && series.get(index).first().saved().isAfter(time)) {
+            index--;
+        }
+        if (index < 0) {
+            SnapshotName first = series.getFirst().first();
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "%s has nothing from %s: it begins with %s"
+                            .formatted(
+                                    location(),
+                                    PointInTime.text(time),
+                                    RestorePoint.text(first.revision(), first.saved())),
+                    "choose a later time, or --rev " + first.revision());
+        }
+        Instant earlierEnd = Instant.MIN;
+        for (Series earlier : series.subList(0, index)) {
+            Instant end = reader(earlier)
+                    .end()
+                    .map(found -> found.position().complete())
+                    .orElse(Instant.MIN);
+            if (!end.isBefore(time) && !earlier.first().saved().isAfter(time)) {
+                RestorePoint point = new PointFinder(reader(earlier)).at(time);
+                if (point.moment().equals(time)) {
+                    return point.warning(
+                            "the backup agent's clock was set back and showed this time twice; this is the earlier state");
+                }
+            }
+            earlierEnd = end.isAfter(earlierEnd) ? end : earlierEnd;
+        }
+        return afterClockChange(
+                within(index, time), time, earlierEnd, series.get(index).first().saved());
+    }
+
+    /**
+     * @param earlierEnd the last time in the series before that of {@code point}
+     * @param begun the first time in the series of {@code point}
+     */
+    private RestorePoint afterClockChange(RestorePoint point, Instant time, Instant earlierEnd, Instant begun) {
+        if (!earlierEnd.isBefore(time)) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "%s is ambiguous in %s: the backup agent's clock was set back after it had shown %s"
+                            .formatted(PointInTime.text(time), location(), PointInTime.text(earlierEnd)),
+                    "if the clock was correct after it was set back, use --rev %d; otherwise choose a revision from snapshot list %s"
+                            .formatted(point.revision(), Quoting.of(location())));
+        }
+        if (earlierEnd.isAfter(begun)) {
+            return point.warning(
+                    "the backup agent's clock was set back from %s to %s; if it was wrong after that, this state is later than the requested time"
+                            .formatted(PointInTime.text(earlierEnd), PointInTime.text(begun)));
+        }
+        return point;
+    }
+
+    private RestorePoint within(int index, Instant time) throws InterruptedException {
+        PointFinder finder = new PointFinder(reader(series.get(index)));
+        RestorePoint point = finder.at(time);
+        if (point.moment().equals(time) || !finder.reachedEnd()) {
+            return point;
+        }
+        if (index == series.size() - 1) {
+            return point.warning(
+                    "the backup ends at " + PointInTime.text(point.moment()) + ", before the time that was asked for");
+        }
+        SnapshotName after = series.get(index + 1).first();
+        throw OperatorException.of(
+                ExitCode.ERROR,
+                "%s has a gap at %s: before it is %s, and after it %s"
+                        .formatted(
+                                location(),
+                                PointInTime.text(time),
+                                point.text(),
+                                RestorePoint.text(after.revision(), after.saved())),
+                "choose one of them: --at %s or --at %s".formatted(point.moment(), after.saved()));
+    }
+
+    private SeriesReader reader(Series one) {
+        return new SeriesReader(files, one);
+    }
+
+    private String location() {
+        return files.storage().location("");
+    }
+}
