@@ -412,6 +412,7 @@ _quorate_at() { # what may stand at a place among the command words
         words=(save status verify restore follow hashkv drill inspect ls get diff put-back list copy prune schedule)
         ;;
     'snapshot save')
+        flags=(--compress)
         kinds=('1=live')
         ;;
     'snapshot status')
@@ -421,11 +422,11 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live')
         ;;
     'snapshot restore')
-        flags=(--data-dir --wal-dir --name --initial-cluster --initial-cluster-token --initial-advertise-peer-urls --skip-hash-check --bump-revision --mark-compacted --initial-memory-map-size)
-        kinds=('--data-dir=directory' '--wal-dir=directory' '--name=' '--initial-cluster=' '--initial-cluster-token=' '--initial-advertise-peer-urls=' '--bump-revision=' '--initial-memory-map-size=' '1=live')
+        flags=(--data-dir --wal-dir --name --initial-cluster --initial-cluster-token --initial-advertise-peer-urls --skip-hash-check --bump-revision --mark-compacted --initial-memory-map-size --at --rev)
+        kinds=('--data-dir=directory' '--wal-dir=directory' '--name=' '--initial-cluster=' '--initial-cluster-token=' '--initial-advertise-peer-urls=' '--bump-revision=' '--initial-memory-map-size=' '--at=' '--rev=' '1=live')
         ;;
     'snapshot follow')
-        flags=(--every --keep --within --name --forget)
+        flags=(--every --keep --within --name --compress --forget)
         kinds=('--every=' '--keep=' '--within=' '--name=' '1=directory')
         ;;
     'snapshot hashkv')
@@ -460,8 +461,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--sudo-password-file=file' '--sudo-password-env=' '1=directory')
         ;;
     'snapshot copy')
-        flags=(--sudo-password-file --sudo-password-env)
-        kinds=('--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=directory')
+        flags=(--sudo-password-file --sudo-password-env --at --rev)
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '1=live' '2=directory')
         ;;
     'snapshot prune')
         flags=(--sudo-password-file --sudo-password-env --keep --within)
@@ -469,7 +470,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'snapshot schedule')
         words=(status remove)
-        flags=(--file --sudo-password-file --sudo-password-env --every --keep --within --directory --upload --keep-uploaded --rclone-config --login-file --continuous --package --member --approve)
+        flags=(--file --sudo-password-file --sudo-password-env --every --keep --within --directory --upload --keep-uploaded --rclone-config --login-file --compress --continuous --package --member --approve)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--every=' '--keep=' '--within=' '--directory=' '--upload=' '--keep-uploaded=' '--rclone-config=file' '--login-file=file' '--package=file' '--member=live' '--approve=' '1=live')
         ;;
     'snapshot schedule status')

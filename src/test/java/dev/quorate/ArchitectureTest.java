@@ -124,6 +124,8 @@ class ArchitectureTest {
         "com.hierynomus, adapter.remote.ssh",
         "org.bouncycastle, adapter.x509",
         "org.yaml.snakeyaml, model.spec",
+        "org.apache.commons, format.snapshot",
+        "io.airlift, format.snapshot",
     })
     void libraryIsSealedInOnePackage(String library, String home) {
         noClasses()
@@ -276,7 +278,8 @@ class ArchitectureTest {
                         LeaseSession LeaveGuard LoadChecks Lookups MemberIdReplacer OperationRunner PasteGuard
                         PresentedKey PrivateKeys QuorateApplication RepeatedLine ReplRunner RunningWatch ScriptRun
                         SelfCheck ShellOutput SigningRequest SnapshotChoice SnapshotCopier SnapshotKeys SnapshotRestorer
-                        SeriesSnapshots SnapshotTimer SshConnector SshHandshake StepRun SystemShell Writers
+                        OpenedSnapshot SeriesSnapshots SnapshotUnpacker
+                        SnapshotTimer SshConnector SshHandshake StepRun SystemShell Writers
                         """.split("\\s+"));
     }
 

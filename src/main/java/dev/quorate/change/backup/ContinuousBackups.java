@@ -8,6 +8,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.change.snapshot.LocalStorage;
 import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.format.snapshot.Packing;
 import dev.quorate.session.QuorateHome;
 import dev.quorate.session.Sessions;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ public record ContinuousBackups(QuorateHome home, Sessions sessions, SnapshotLoc
             return Files.isDirectory(path)
                     && !Series.among(new LocalStorage(path).names()).isEmpty();
         }
-        return word.matches("rclone:.*|[^/:]+:(\\d+:)?(/.*)?") && !word.endsWith(".db");
+        return word.matches("rclone:.*|[^/:]+:(\\d+:)?(/.*)?") && !word.endsWith(".db") && !Packing.isSuggestedBy(word);
     }
 
     /** @throws OperatorException if it cannot be read */

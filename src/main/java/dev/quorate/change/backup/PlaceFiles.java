@@ -10,8 +10,10 @@ import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.changes.ChangeBatch;
 import dev.quorate.format.changes.ChangeFileReader;
 import dev.quorate.format.changes.ChangeFileSummary;
+import dev.quorate.format.snapshot.Packing;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.format.snapshot.SnapshotUnpacker;
 import dev.quorate.session.QuorateHome;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -116,7 +118,7 @@ public final class PlaceFiles implements AutoCloseable {
     }
 
     /**
-     * Fetches a snapshot, and checks its SHA-256 and its revision.
+     * Fetches a snapshot, and checks its SHA-256 and its revision. A compressed one is unpacked, whatever its size, and replaces the one that was unpacked before.
      *
      * @throws DamagedException with a whole sentence that names it
      */
@@ -127,15 +129,26 @@ public final class PlaceFiles implements AutoCloseable {
             throw new DamagedException(location + " is missing");
         }
         try {
-            file.checkedDigest();
-            long revision = file.currentRevision();
+            SnapshotFile plain = unpacked(file);
+            plain.checkedDigest();
+            long revision = plain.currentRevision();
             if (revision != name.revision()) {
                 throw new DamagedException(location + " has the data of revision " + revision);
             }
-            return file;
+            return plain;
         } catch (OperatorException e) {
             throw new DamagedException(e.failure().what().replace(file.path().toString(), location));
         }
+    }
+
+    private SnapshotFile unpacked(SnapshotFile file) {
+        Optional<Packing> format = Packing.of(file);
+        if (format.isEmpty()) {
+            return file;
+        }
+        Path target = work().resolve("unpacked.db");
+        SnapshotFaults.reading(target, () -> Files.deleteIfExists(target));
+        return SnapshotUnpacker.unpack(file, format.get(), target, Long.MAX_VALUE);
     }
 
     /** Deletes the copies, to make room for others. */

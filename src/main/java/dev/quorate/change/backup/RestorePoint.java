@@ -24,6 +24,11 @@ public record RestorePoint(
         return text(revision, moment);
     }
 
+    /** A name for the snapshot of this point. */
+    public String fileName() {
+        return "revision-" + revision + "-" + NameTime.text(moment) + ".db";
+    }
+
     static String text(long revision, Instant moment) {
         return "revision " + revision + ", as of " + PointInTime.text(moment);
     }

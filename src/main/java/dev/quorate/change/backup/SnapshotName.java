@@ -1,5 +1,6 @@
 package dev.quorate.change.backup;
 
+import dev.quorate.change.snapshot.SnapshotCompression;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -10,10 +11,14 @@ import java.util.regex.Pattern;
  * @param series when the series began
  * @param saved when the snapshot was complete
  */
-public record SnapshotName(Instant series, long revision, Instant saved) {
+public record SnapshotName(Instant series, long revision, Instant saved, boolean compressed) {
 
     private static final Pattern NAME =
-            Pattern.compile(NameTime.PATTERN + "-r(0|[1-9]\\d{0,18})-" + NameTime.PATTERN + "\\.db");
+            Pattern.compile(NameTime.PATTERN + "-r(0|[1-9]\\d{0,18})-" + NameTime.PATTERN + "\\.db(\\.gz)?");
+
+    public SnapshotName(Instant series, long revision, Instant saved) {
+        this(series, revision, saved, false);
+    }
 
     public static Optional<SnapshotName> parse(String name) {
         return NameTime.parse(
@@ -22,10 +27,12 @@ public record SnapshotName(Instant series, long revision, Instant saved) {
                 parts -> new SnapshotName(
                         NameTime.parse(parts.group(1)),
                         Long.parseUnsignedLong(parts.group(2)),
-                        NameTime.parse(parts.group(3))));
+                        NameTime.parse(parts.group(3)),
+                        parts.group(4) != null));
     }
 
     public String text() {
-        return NameTime.text(series) + "-r" + revision + "-" + NameTime.text(saved) + ".db";
+        return NameTime.text(series) + "-r" + revision + "-" + NameTime.text(saved) + ".db"
+                + (compressed ? SnapshotCompression.SUFFIX : "");
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.change.backup.BackupPlace;
 import dev.quorate.change.backup.ContinuousBackups;
 import dev.quorate.change.backup.PointFlags;
 import dev.quorate.change.snapshot.KeptSnapshot;
+import dev.quorate.change.snapshot.OpenedSnapshot;
 import dev.quorate.change.snapshot.SnapshotManifest;
 import dev.quorate.change.snapshot.SnapshotStorage;
 import dev.quorate.change.snapshot.WorkDirectory;
@@ -46,9 +47,16 @@ public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Cloc
         if (time.isPresent() && Files.isDirectory(Path.of(word))) {
             return fromDirectory(word, time.get(), notes);
         }
-        SnapshotFile file = backups.locations().folder().existing(word);
-        long wanted = time.isPresent() ? revisionIn(file, time.get(), notes) : revision.orElse(0L);
-        return new SnapshotPast(file.path().toString(), file, wanted, () -> {});
+        OpenedSnapshot opened = backups.locations().folder().open(word);
+        try {
+            Path stored = opened.file().shown();
+            long wanted =
+                    time.isPresent() ? revisionIn(new SnapshotFile(stored), time.get(), notes) : revision.orElse(0L);
+            return new SnapshotPast(stored.toString(), opened.file(), wanted, opened::close);
+        } catch (RuntimeException e) {
+            opened.close();
+            throw e;
+        }
     }
 
     private static SnapshotPast fromPlace(
@@ -86,7 +94,12 @@ public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Cloc
         notes.accept(older(name, last.saved(), time));
         WorkDirectory work = WorkDirectory.in(backups.home());
         try {
-            return new SnapshotPast(name, new SnapshotFile(storage.fetch(last.name(), work.path())), 0, work::close);
+            OpenedSnapshot opened =
+                    OpenedSnapshot.of(new SnapshotFile(storage.fetch(last.name(), work.path())), backups.home());
+            return new SnapshotPast(name, opened.file(), 0, () -> {
+                opened.close();
+                work.close();
+            });
         } catch (RuntimeException | InterruptedException e) {
             work.close();
             throw e;

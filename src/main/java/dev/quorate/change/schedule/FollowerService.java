@@ -68,6 +68,9 @@ public record FollowerService(SnapshotSchedule settings) {
                 "--every=" + DurationText.text(settings.every()),
                 "--keep=" + settings.keep(),
                 "--within=" + settings.within().toSeconds() + "s"));
+        if (settings.compress()) {
+            words.add("--compress");
+        }
         words.addAll(connection(layout.member()));
         login(0).ifPresent(user -> words.addAll(List.of("--user=" + user, "--password-file=" + layout.password())));
         return words.stream().map(ShellCommand::quote).collect(Collectors.joining(" \\\n    ", "exec ", "\n"));

@@ -27,7 +27,14 @@ import java.util.stream.Collectors;
  * @param everyMember whether it is meant for all members, so that one without it is a problem
  */
 public record SnapshotSchedule(
-        Duration every, Path directory, int keep, Duration within, Upload upload, boolean everyMember, Logins logins) {
+        Duration every,
+        Path directory,
+        int keep,
+        Duration within,
+        Upload upload,
+        boolean everyMember,
+        Logins logins,
+        boolean compress) {
 
     private static final ShellScript SCRIPT = ShellScript.file("scheduled-snapshot", "save a snapshot");
 
@@ -92,6 +99,7 @@ public record SnapshotSchedule(
                 + variable("upload", upload.location())
                 + variable("keep_uploaded", upload.keep().map(String::valueOf).orElse("all"))
                 + variable("every_member", everyMember)
+                + variable("compress", compress)
                 + variable("cluster", spec.name())
                 + variable("member", layout.member().name())
                 + variable("programs", spec.etcd().directory())

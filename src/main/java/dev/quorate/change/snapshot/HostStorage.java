@@ -58,13 +58,15 @@ public record HostStorage(Host host, Path directory) implements SnapshotStorage 
         requireDirectory();
         return ENTRY.matcher(host.run(LIST.reads(directory)).orThrow().text())
                 .results()
-                .filter(entry -> KeptSnapshot.isSnapshot(entry.group(1), Long.parseLong(entry.group(2))))
+                .filter(entry -> KeptSnapshot.mayBeSnapshot(entry.group(1), Long.parseLong(entry.group(2))))
                 .map(entry -> KeptSnapshot.of(
                         directory.resolve(entry.group(1)),
                         Instant.ofEpochSecond(Long.parseLong(entry.group(3))),
                         Long.parseLong(entry.group(2)),
                         SnapshotManifest.parse(entry.group(5))
-                                .filter(manifest -> manifest.sha256().equals(entry.group(4)))))
+                                .filter(manifest -> manifest.describes(
+                                        entry.group(1), Long.parseLong(entry.group(2)), entry.group(4)))))
+                .filter(KeptSnapshot::isListed)
                 .toList();
     }
 

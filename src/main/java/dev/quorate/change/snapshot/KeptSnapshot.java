@@ -1,5 +1,6 @@
 package dev.quorate.change.snapshot;
 
+import dev.quorate.format.snapshot.Packing;
 import dev.quorate.format.snapshot.TrailingDigest;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -27,9 +28,20 @@ public record KeptSnapshot(Path file, Instant saved, long size, Optional<Snapsho
     public static final Comparator<KeptSnapshot> NEWEST_FIRST =
             Comparator.comparing(KeptSnapshot::saved).reversed().thenComparing(KeptSnapshot::name);
 
-    /** Whether a file has the length of a snapshot. A change file of a continuous backup may have it by chance. */
-    static boolean isSnapshot(String name, long size) {
-        return TrailingDigest.within(size) && !CHANGES.matcher(name).matches();
+    /** Names that etcd, k3s, RKE2 and their users give to snapshots. */
+    private static final Pattern USUAL_NAME = Pattern.compile("(?i)\\.db\\.|snap|etcd|on-demand");
+
+    /** Whether a file may be a snapshot, by its length or its name. A change file of a continuous backup may have that length by chance. */
+    static boolean mayBeSnapshot(String name, long size) {
+        return Packing.isSuggestedBy(name)
+                || (TrailingDigest.within(size) && !CHANGES.matcher(name).matches());
+    }
+
+    /** Whether it is listed. Without a manifest, only its name distinguishes a compressed snapshot from other archives. */
+    boolean isListed() {
+        return TrailingDigest.within(size)
+                || manifest.isPresent()
+                || USUAL_NAME.matcher(name()).find();
     }
 
     /** A file on this machine. */
@@ -41,15 +53,16 @@ public record KeptSnapshot(Path file, Instant saved, long size, Optional<Snapsho
         return new KeptSnapshot(file, manifest.map(SnapshotManifest::saved).orElse(modified), size, manifest);
     }
 
-    /** Ignores the manifest of an older file with the same name: its SHA-256 differs from the one at the end of this file. */
+    /** Ignores the manifest of an older file with the same name. */
     private static Optional<SnapshotManifest> manifest(Path file) throws IOException {
         Path manifest = SnapshotFolder.manifest(file);
         if (!Files.isRegularFile(manifest)) {
             return Optional.empty();
         }
         String digest = digest(file);
+        long size = Files.size(file);
         return SnapshotManifest.parse(Files.readString(manifest))
-                .filter(found -> found.sha256().equals(digest));
+                .filter(found -> found.describes(file.getFileName().toString(), size, digest));
     }
 
     private static String digest(Path file) throws IOException {

@@ -56,13 +56,13 @@ public record LocalStorage(Path directory) implements SnapshotStorage {
             List<KeptSnapshot> found = new ArrayList<>();
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    if (KeptSnapshot.isSnapshot(
+                    if (KeptSnapshot.mayBeSnapshot(
                             file.getFileName().toString(), file.toFile().length())) {
                         found.add(KeptSnapshot.of(file));
                     }
                 }
             }
-            return found;
+            return found.stream().filter(KeptSnapshot::isListed).toList();
         });
     }
 

@@ -62,7 +62,7 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
         try (WorkDirectory manifests = WorkDirectory.in(home)) {
             rclone("copy", "--max-depth=1", "--max-size=64k", "--include=*.json", remote, manifests.path());
             for (KeptSnapshot file : files()) {
-                if (KeptSnapshot.isSnapshot(file.name(), file.size())) {
+                if (KeptSnapshot.mayBeSnapshot(file.name(), file.size())) {
                     Optional<SnapshotManifest> manifest = manifest(
                                     manifests.path().resolve(file.manifestName()))
                             .filter(found -> found.size() == file.size());
@@ -70,7 +70,7 @@ public record RcloneStorage(Host here, String remote, QuorateHome home) implemen
                 }
             }
         }
-        return snapshots;
+        return snapshots.stream().filter(KeptSnapshot::isListed).toList();
     }
 
     private static Optional<SnapshotManifest> manifest(Path file) {

@@ -24,6 +24,10 @@ public record RestoreRequest(Path file, Directories directories, Member member, 
     /** @param revisionBump amount to add to the newest revision, which is then marked as compacted; 0 for none */
     public record Tuning(long revisionBump, long memoryMap) {}
 
+    public RestoreRequest withFile(Path other) {
+        return new RestoreRequest(other, directories, member, skipHashCheck, tuning);
+    }
+
     /** The arguments for {@code etcdutl} or {@code etcdctl}. */
     List<String> words() {
         List<String> words = new ArrayList<>(List.of("snapshot", "restore", file.toString()));

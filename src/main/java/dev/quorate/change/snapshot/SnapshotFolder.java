@@ -16,6 +16,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The folder with the snapshots of the cluster in use. Commands accept the file name alone for a snapshot in it. */
 public final class SnapshotFolder {
@@ -43,8 +44,15 @@ public final class SnapshotFolder {
     }
 
     /** The snapshot that {@code word} names, which must exist. */
-    public SnapshotFile existing(String word) {
-        return SnapshotFile.existing(resolved(word));
+    public OpenedSnapshot open(String word) {
+        return OpenedSnapshot.of(SnapshotFile.existing(resolved(word)), home);
+    }
+
+    /** Returns what {@code reading} finds in the snapshot that {@code word} names. */
+    public <T> T read(String word, Function<SnapshotFile, T> reading) {
+        try (OpenedSnapshot snapshot = open(word)) {
+            return reading.apply(snapshot.file());
+        }
     }
 
     /** Resolves {@code word}: an existing file, else a snapshot in this folder. */

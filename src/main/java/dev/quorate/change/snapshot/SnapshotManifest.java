@@ -3,6 +3,7 @@ package dev.quorate.change.snapshot;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.format.snapshot.Packing;
 import dev.quorate.kernel.output.JsonRenderer;
 import dev.quorate.kernel.output.Tree;
 import java.io.ByteArrayOutputStream;
@@ -22,7 +23,7 @@ import java.util.Optional;
  * @param etcdVersion of that member; empty if unknown
  * @param storageVersion empty before etcd 3.6
  * @param size of the file in bytes
- * @param sha256 of the database; the file ends with the same digest
+ * @param sha256 of the database; an uncompressed file ends with the same digest
  * @param alarms such as {@code NOSPACE of etcd1}
  */
 public record SnapshotManifest(
@@ -43,6 +44,32 @@ public record SnapshotManifest(
     /** Created when a manifest is first read, so that {@code snapshot save} does not wait for it. */
     private static final class Mapper {
         static final ObjectMapper JSON = new ObjectMapper();
+    }
+
+    SnapshotManifest withSize(long newSize) {
+        return new SnapshotManifest(
+                saved,
+                cluster,
+                clusterId,
+                endpoint,
+                member,
+                etcdVersion,
+                clusterVersion,
+                storageVersion,
+                revision,
+                newSize,
+                sha256,
+                authentication,
+                alarms);
+    }
+
+    /**
+     * Whether it belongs to this file, and not to an older one of the same name. A compressed file does not end with its digest.
+     *
+     * @param lastBytes the last 32 bytes of the file, in hexadecimal
+     */
+    boolean describes(String name, long fileSize, String lastBytes) {
+        return sha256.equals(lastBytes) || (Packing.isSuggestedBy(name) && size == fileSize);
     }
 
     public String json() {

@@ -45,24 +45,31 @@ public record VerifiedSnapshot(
      * @throws OperatorException if it is missing, damaged or not a snapshot
      */
     public static VerifiedSnapshot of(Path file) {
-        SnapshotFile snapshot = SnapshotFile.existing(file.toString());
+        return of(SnapshotFile.existing(file.toString()));
+    }
+
+    public static VerifiedSnapshot of(SnapshotFile snapshot) {
         return of(snapshot, snapshot.checkedDigest());
     }
 
     /** Like {@link #of(Path)}, but also takes a copy of a member's database. That has no SHA-256, so only its pages are checked. */
     public static VerifiedSnapshot ofSnapshotOrDatabase(Path file) {
-        SnapshotFile snapshot = SnapshotFile.existing(file.toString());
+        return ofSnapshotOrDatabase(SnapshotFile.existing(file.toString()));
+    }
+
+    public static VerifiedSnapshot ofSnapshotOrDatabase(SnapshotFile snapshot) {
         return of(snapshot, snapshot.isDatabaseCopy() ? snapshot.sha256() : snapshot.checkedDigest());
     }
 
-    VerifiedSnapshot movedTo(Path moved) {
+    public VerifiedSnapshot movedTo(Path moved) {
         return new VerifiedSnapshot(moved, sha256, saved, revision, lastIndex, size, version, authentication, prefixes);
     }
 
     private static VerifiedSnapshot of(SnapshotFile snapshot, String sha256) {
         Path file = snapshot.path();
         SnapshotContents contents = SnapshotContents.of(snapshot);
-        Instant saved = SnapshotFaults.reading(file, () -> KeptSnapshot.of(file).saved());
+        Instant saved = SnapshotFaults.reading(
+                snapshot.shown(), () -> KeptSnapshot.of(snapshot.shown()).saved());
         return new VerifiedSnapshot(
                 file,
                 sha256,

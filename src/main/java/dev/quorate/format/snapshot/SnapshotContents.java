@@ -11,7 +11,7 @@ import java.util.List;
 public record SnapshotContents(SnapshotStatus status, StoredCluster cluster, List<KeyGroups.Group> groups) {
 
     public static SnapshotContents of(SnapshotFile file) {
-        return SnapshotFaults.reading(file.path(), () -> {
+        return SnapshotFaults.reading(file.shown(), () -> {
             try (BoltDatabase database = file.open()) {
                 Contents contents = new Contents();
                 StoredKeys keys = new StoredKeys(database, KeyRange.all());

@@ -20,13 +20,21 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** A snapshot file on this machine. */
-public record SnapshotFile(Path path) {
+/**
+ * A snapshot file on this machine.
+ *
+ * @param shown the file that messages name: the compressed file or archive, if this one was unpacked from it
+ */
+public record SnapshotFile(Path path, Path shown) {
 
     private static final int BUFFER_BYTES = 1 << 18;
 
     /** The result of reading the whole file. */
     public record Inspection(SnapshotStatus status, long pages, Optional<EtcdVersion> clusterVersion) {}
+
+    public SnapshotFile(Path path) {
+        this(path, path);
+    }
 
     /** The file with the path {@code word}, which must exist. */
     public static SnapshotFile existing(String word) {
@@ -37,7 +45,7 @@ public record SnapshotFile(Path path) {
 
     /** Reads the whole database and checks its structure. Does not check the SHA-256 at the end of the file. */
     public Inspection inspect() {
-        return SnapshotFaults.reading(path, () -> {
+        return SnapshotFaults.reading(shown, () -> {
             try (BoltDatabase database = open()) {
                 Contents contents = new Contents();
                 database.walk(contents);
@@ -53,7 +61,7 @@ public record SnapshotFile(Path path) {
      * @throws OperatorException if the revision is compacted or in the future
      */
     public HistoryHash historyHash(long revision) {
-        return SnapshotFaults.reading(path, () -> {
+        return SnapshotFaults.reading(shown, () -> {
             try (BoltDatabase database = open()) {
                 Contents contents = new Contents();
                 StoredRevisions stored = new StoredRevisions();
@@ -71,7 +79,7 @@ public record SnapshotFile(Path path) {
         if (wanted < first || wanted > stored.current()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
-                    path + " has no revision " + wanted,
+                    shown + " has no revision " + wanted,
                     "choose one from " + first + " to " + stored.current());
         }
         return wanted;
@@ -81,17 +89,17 @@ public record SnapshotFile(Path path) {
     public BoltDatabase open() throws IOException, DamagedException {
         Optional<ForeignFile> foreign = ForeignFile.at(path);
         if (foreign.isPresent()) {
-            throw SnapshotFaults.foreign(path, foreign.get());
+            throw SnapshotFaults.foreign(shown, foreign.get());
         }
         return BoltDatabase.open(path);
     }
 
     /** Checks the SHA-256 at the end of the file, and returns it in hexadecimal. */
     public String checkedDigest() {
-        return SnapshotFaults.reading(path, () -> {
+        return SnapshotFaults.reading(shown, () -> {
             try (BoltDatabase database = open()) {
                 if (!TrailingDigest.within(Files.size(path))) {
-                    throw SnapshotFaults.withoutDigest(path);
+                    throw SnapshotFaults.withoutDigest(shown);
                 }
                 return checked(digest(), database.size());
             }
@@ -108,7 +116,7 @@ public record SnapshotFile(Path path) {
 
     /** Whether it is a whole number of pages, without a SHA-256 after them, as {@code member/snap/db} is. */
     public boolean isDatabaseCopy() {
-        return SnapshotFaults.reading(path, () -> {
+        return SnapshotFaults.reading(shown, () -> {
             try (BoltDatabase database = open()) {
                 return Files.size(path) % database.pageSize() == 0;
             }
@@ -117,7 +125,7 @@ public record SnapshotFile(Path path) {
 
     /** The SHA-256 of the whole file, in hexadecimal. */
     public String sha256() {
-        return SnapshotFaults.reading(path, () -> {
+        return SnapshotFaults.reading(shown, () -> {
             MessageDigest digest = Sha256.digest();
             try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
                 Files.copy(path, out);
@@ -128,7 +136,7 @@ public record SnapshotFile(Path path) {
 
     /** The revision of the newest key, to which a restore adds its {@code --bump-revision}. Reads only a few pages. */
     public long newestRevision() {
-        return SnapshotFaults.reading(path, () -> {
+        return SnapshotFaults.reading(shown, () -> {
             try (BoltDatabase database = open()) {
                 Contents contents = new Contents();
                 database.skim("key", contents);
@@ -139,7 +147,7 @@ public record SnapshotFile(Path path) {
 
     /** The revision that a member with this data reports, which after a compaction may be above {@link #newestRevision}. */
     public long currentRevision() {
-        return SnapshotFaults.reading(path, () -> {
+        return SnapshotFaults.reading(shown, () -> {
             try (BoltDatabase database = open()) {
                 StoredRevisions stored = new StoredRevisions();
                 database.skim("key", stored);
@@ -150,7 +158,7 @@ public record SnapshotFile(Path path) {
 
     /** Checks the SHA-256 if there is one: a copy from a data directory has none. */
     public void requireUnchanged() {
-        if (SnapshotFaults.reading(path, () -> TrailingDigest.within(Files.size(path)))) {
+        if (SnapshotFaults.reading(shown, () -> TrailingDigest.within(Files.size(path)))) {
             checkedDigest();
         }
     }

@@ -38,7 +38,7 @@ public final class SnapshotKeys implements AutoCloseable {
      * @throws OperatorException if the snapshot's history does not have it
      */
     public static SnapshotKeys open(SnapshotFile snapshot, KeyRange range, long revision) {
-        return SnapshotFaults.reading(snapshot.path(), () -> {
+        return SnapshotFaults.reading(snapshot.shown(), () -> {
             BoltDatabase database = snapshot.open();
             try {
                 var keys = new StoredKeys(database, range, revision == 0 ? Long.MAX_VALUE : revision);
@@ -47,7 +47,7 @@ public final class SnapshotKeys implements AutoCloseable {
                 database.walk(BoltDatabase.Visitor.all(keys, contents, stored));
                 contents.requireEtcd();
                 snapshot.requireRevision(revision, stored);
-                return new SnapshotKeys(snapshot.path(), database, keys);
+                return new SnapshotKeys(snapshot.shown(), database, keys);
             } catch (IOException | DamagedException | RuntimeException e) {
                 database.close();
                 throw e;

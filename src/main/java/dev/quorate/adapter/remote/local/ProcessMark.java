@@ -19,6 +19,7 @@ record ProcessMark(long pid, long startTicks, String boot) {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Pattern WRITTEN = Pattern.compile("(\\d+) (\\d+) ([0-9a-f-]+)\\s*");
     private static final int STATE = 0;
+    private static final int THREADS = 17;
     private static final int START_TICKS = 19;
 
     /** The mark in {@code file}; empty if the file is missing or incomplete. */
@@ -39,12 +40,18 @@ record ProcessMark(long pid, long startTicks, String boot) {
         if (!boot.equals(Files.readString(BOOT_ID).strip())) {
             return Optional.empty();
         }
-        List<String> fields = fieldsAfterName();
+        return state(fieldsAfterName());
+    }
+
+    /** @param fields see {@link #fieldsAfterName} */
+    Optional<Character> state(List<String> fields) {
         if (fields.isEmpty() || Long.parseLong(fields.get(START_TICKS)) != startTicks) {
             return Optional.empty();
         }
         char state = fields.get(STATE).charAt(0);
-        return state == 'Z' || state == 'X' ? Optional.empty() : Optional.of(state);
+        // The first thread is a zombie as soon as it has exited. The files and ports stay open until the last one has.
+        boolean gone = (state == 'Z' || state == 'X') && Long.parseLong(fields.get(THREADS)) <= 1;
+        return gone ? Optional.empty() : Optional.of(state);
     }
 
     /** The fields of {@code /proc/PID/stat} from the third on. The second, the name, may contain any character. */

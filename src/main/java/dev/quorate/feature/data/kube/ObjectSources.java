@@ -10,6 +10,7 @@ import dev.quorate.base.time.PointInTime;
 import dev.quorate.change.history.ClusterPast;
 import dev.quorate.change.history.PastKeys;
 import dev.quorate.change.history.SnapshotPast;
+import dev.quorate.change.snapshot.OpenedSnapshot;
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.format.kubernetes.KubeObject;
 import dev.quorate.kernel.output.Quoting;
@@ -151,8 +152,9 @@ record ObjectSources(
 
     /** A snapshot that cannot be read does not have it. */
     private boolean hasIt(String name) {
-        try (SnapshotObjects objects =
-                new SnapshotObjects(new SnapshotPast(name, folder().existing(name), 0, () -> {}), now.prefix())) {
+        try (OpenedSnapshot snapshot = folder().open(name);
+                SnapshotObjects objects =
+                        new SnapshotObjects(new SnapshotPast(name, snapshot.file(), 0, () -> {}), now.prefix())) {
             return wanted.in(objects).filter(found -> !found.isTerminating()).isPresent();
         } catch (OperatorException e) {
             return false;

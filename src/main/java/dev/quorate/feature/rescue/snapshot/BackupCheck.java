@@ -5,6 +5,7 @@ import dev.quorate.change.backup.ContinuousBackups;
 import dev.quorate.change.backup.PlaceSurvey;
 import dev.quorate.change.backup.PointFlags;
 import dev.quorate.change.backup.RestorePoint;
+import dev.quorate.change.snapshot.OpenedSnapshot;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.command.Invocation;
 import java.time.Clock;
@@ -17,9 +18,9 @@ record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Cloc
 
     void verify(Invocation line, String word) throws InterruptedException {
         if (!backups.isPlace(word)) {
-            SnapshotFile file = backups.locations().folder().existing(word);
-            String digest = file.checkedDigest();
-            line.print(new VerifiedView(word, digest, file.inspect()));
+            line.print(backups.locations()
+                    .folder()
+                    .read(word, file -> new VerifiedView(word, file.checkedDigest(), file.inspect())));
             return;
         }
         try (BackupPlace place = backups.open(word)) {
@@ -38,7 +39,9 @@ record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Cloc
     void drill(Invocation line, String word) throws InterruptedException {
         if (!backups.isPlace(word)) {
             PointFlags.requireNone(line, word);
-            drill(line, backups.locations().folder().existing(word));
+            try (OpenedSnapshot snapshot = backups.locations().folder().open(word)) {
+                drill(line, snapshot.file());
+            }
             return;
         }
         try (BackupPlace place = backups.open(word)) {

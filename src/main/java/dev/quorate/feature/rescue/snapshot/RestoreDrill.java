@@ -34,7 +34,7 @@ record RestoreDrill(SnapshotRestorer restoring, EtcdClientFactory clients, Quora
         try (WorkDirectory work = WorkDirectory.in(home);
                 TemporaryMember member = new TemporaryMember(work.path())) {
             SnapshotRestorer.Prepared restore =
-                    restoring.prepare(member.restoreOf(file.path().toAbsolutePath()));
+                    restoring.prepare(member.restoreOf(file.path().toAbsolutePath()), file.shown());
             HistoryHash hash = file.historyHash(0);
             var expected =
                     new RestoreDrillView.Figures(hash.hash(), restore.snapshot().liveKeys());

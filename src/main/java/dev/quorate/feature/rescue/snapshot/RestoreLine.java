@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.backup.PointFlags;
 import dev.quorate.change.snapshot.RestoreRequest;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
@@ -61,6 +62,7 @@ final class RestoreLine {
                       snapshot restore backup.db --name etcd1 --data-dir /var/lib/etcd \\
                         --initial-cluster etcd1=https://10.0.0.1:2380,etcd2=https://10.0.0.2:2380 \\
                         --initial-advertise-peer-urls https://10.0.0.1:2380 --initial-cluster-token restored-1
+                      snapshot restore rclone:s3:backups/prod --at 10:42 --data-dir restored.etcd
                     """)
                 .flags(
                         DATA_DIRECTORY,
@@ -72,7 +74,9 @@ final class RestoreLine {
                         SKIP_HASH_CHECK,
                         BUMP_REVISION,
                         MARK_COMPACTED,
-                        MEMORY_MAP);
+                        MEMORY_MAP,
+                        PointFlags.AT,
+                        PointFlags.REVISION);
     }
 
     /** @throws OperatorException if the flags contradict each other */

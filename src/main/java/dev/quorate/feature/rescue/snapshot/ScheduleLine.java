@@ -70,6 +70,7 @@ final class ScheduleLine {
             KEEP_UPLOADED,
             RCLONE,
             LOGIN,
+            SnapshotCommands.COMPRESS,
             CONTINUOUS,
             PACKAGE
         };
@@ -119,7 +120,8 @@ final class ScheduleLine {
                 everyMember,
                 new SnapshotSchedule.Logins(
                         line.get(LOGIN).map(ScheduleLine::login),
-                        line.get(RCLONE).map(ScheduleLine::configuration)));
+                        line.get(RCLONE).map(ScheduleLine::configuration)),
+                line.get(SnapshotCommands.COMPRESS));
     }
 
     private static Duration interval(String word) throws BadValueException {

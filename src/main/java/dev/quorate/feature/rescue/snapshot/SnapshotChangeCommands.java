@@ -7,6 +7,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.history.ClusterPast;
 import dev.quorate.change.history.SnapshotPast;
+import dev.quorate.change.snapshot.OpenedSnapshot;
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.format.snapshot.SnapshotKeys;
 import dev.quorate.kernel.command.Argument;
@@ -80,13 +81,15 @@ public final class SnapshotChangeCommands implements CommandGroup {
 
     private void diff(Invocation line) {
         KeyRange range = KeyRange.prefix(Bytes.of(line.get(ONLY)));
-        try (SnapshotKeys keys = SnapshotKeys.open(folder.existing(line.get(SnapshotCommands.FILE)), range)) {
+        try (OpenedSnapshot first = folder.open(line.get(SnapshotCommands.FILE));
+                SnapshotKeys keys = SnapshotKeys.open(first.file(), range)) {
             Optional<String> other = line.get(OTHER);
             if (other.isEmpty()) {
                 print(line, keys, KeyChanges.at(connections.client().keys(), range, 0));
                 return;
             }
-            try (SnapshotKeys later = SnapshotKeys.open(folder.existing(other.get()), range)) {
+            try (OpenedSnapshot second = folder.open(other.get());
+                    SnapshotKeys later = SnapshotKeys.open(second.file(), range)) {
                 print(line, keys, later.pages());
             }
         }

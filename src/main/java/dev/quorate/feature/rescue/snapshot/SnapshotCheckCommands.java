@@ -43,6 +43,6 @@ record SnapshotCheckCommands(SnapshotFolder folder, BackupCheck check) implement
 
     private void hash(Invocation line) {
         line.print(new HistoryHashView(
-                folder.existing(line.get(SnapshotCommands.FILE)).historyHash(line.get(REVISION))));
+                folder.read(line.get(SnapshotCommands.FILE), file -> file.historyHash(line.get(REVISION)))));
     }
 }

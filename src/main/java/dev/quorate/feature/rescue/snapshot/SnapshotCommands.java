@@ -1,19 +1,17 @@
 package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.change.snapshot.SnapshotFolder;
-import dev.quorate.feature.rescue.snapshot.SnapshotRestorer.Prepared;
+import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Effect;
-import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.OnProtected;
 import dev.quorate.kernel.command.ValueTypes;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The commands {@code snapshot save|status|verify|restore}. */
 public final class SnapshotCommands implements CommandGroup {
@@ -31,23 +29,18 @@ public final class SnapshotCommands implements CommandGroup {
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
             "a file that snapshot save wrote, or the place of a continuous backup");
 
-    private final BackupCheck check;
-    private final SnapshotSaver saving;
-    private final ManifestWriter manifests;
-    private final SnapshotFolder folder;
-    private final Supplier<SnapshotRestorer> restoring;
+    static final Flag<Boolean> COMPRESS = Flag.bool("compress", "compresses with gzip, and adds .gz to the file name");
 
-    SnapshotCommands(
-            SnapshotSaver saving,
-            ManifestWriter manifests,
-            SnapshotFolder folder,
-            Supplier<SnapshotRestorer> restoring,
-            BackupCheck check) {
-        this.check = check;
-        this.saving = saving;
-        this.manifests = manifests;
+    private final SnapshotWriter writer;
+    private final SnapshotFolder folder;
+    private final LocalRestore restore;
+    private final BackupCheck check;
+
+    SnapshotCommands(SnapshotWriter writer, SnapshotFolder folder, LocalRestore restore, BackupCheck check) {
+        this.writer = writer;
         this.folder = folder;
-        this.restoring = restoring;
+        this.restore = restore;
+        this.check = check;
     }
 
     @Override
@@ -65,7 +58,8 @@ public final class SnapshotCommands implements CommandGroup {
                               snapshot save backup.db
                             """)
                         .arguments(TARGET)
-                        .runs(this::save),
+                        .flags(COMPRESS)
+                        .runs(line -> writer.save(line, folder.target(line.get(TARGET)), line.get(COMPRESS))),
                 command("snapshot status", "Shows hash, revision, keys and size of a snapshot")
                         .details("""
                                 As etcdutl does it. Needs no cluster.
@@ -73,8 +67,9 @@ public final class SnapshotCommands implements CommandGroup {
                                   snapshot status backup.db -w table
                                 """)
                         .arguments(FILE)
-                        .runs(line -> line.print(new SnapshotStatusView(
-                                folder.existing(line.get(FILE)).inspect().status()))),
+                        .runs(line ->
+                                line.print(new SnapshotStatusView(folder.read(line.get(FILE), SnapshotFile::inspect)
+                                        .status()))),
                 command("snapshot verify", "Checks that a snapshot is complete and undamaged")
                         .details("""
                                 Needs no cluster. Of a continuous backup, it reads every file and shows what can be restored.
@@ -83,37 +78,20 @@ public final class SnapshotCommands implements CommandGroup {
                                 """)
                         .arguments(FILE_OR_PLACE)
                         .runs(line -> check.verify(line, line.get(FILE_OR_PLACE))),
-                RestoreLine.declaration()
-                        .group(GROUP)
-                        .longRunning()
-                        .effect(Effect.WRITES)
-                        .onProtected(OnProtected.RUNS)
-                        .arguments(FILE)
-                        .runs(this::restore));
+                restoreCommand());
+    }
+
+    private CommandSpec restoreCommand() {
+        return RestoreLine.declaration()
+                .group(GROUP)
+                .longRunning()
+                .effect(Effect.WRITES)
+                .onProtected(OnProtected.RUNS)
+                .arguments(FILE_OR_PLACE)
+                .runs(line -> restore.run(line, line.get(FILE_OR_PLACE)));
     }
 
     static CommandSpec.Builder command(String words, String summary) {
         return CommandSpec.named(words, summary).group(GROUP).longRunning();
-    }
-
-    private void save(Invocation line) throws InterruptedException {
-        Path file = folder.target(line.get(TARGET));
-        if (line.dryRun()) {
-            line.note("would save a snapshot into " + file);
-            return;
-        }
-        Saved saved = saving.save(file, line::note);
-        line.print(new SavedView(file.toString(), saved));
-        manifests.write(file, saved, line::note);
-    }
-
-    private void restore(Invocation line) throws InterruptedException {
-        Prepared restore = restoring.get().prepare(RestoreLine.request(line, folder.resolved(line.get(FILE))));
-        if (line.dryRun()) {
-            line.note("would restore " + restore.described());
-            return;
-        }
-        restoring.get().run(restore);
-        line.note("restored " + restore.described());
     }
 }

@@ -6,7 +6,6 @@ import dev.quorate.change.history.ClusterPast;
 import dev.quorate.change.history.SnapshotPast;
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.format.snapshot.SnapshotContents;
-import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotKeys;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
@@ -51,7 +50,8 @@ public final class SnapshotContentCommands implements CommandGroup {
                                   snapshot inspect backup.db
                                 """)
                         .arguments(SnapshotCommands.FILE)
-                        .runs(line -> line.print(new SnapshotContentsView(SnapshotContents.of(file(line))))),
+                        .runs(line -> line.print(new SnapshotContentsView(
+                                folder.read(line.get(SnapshotCommands.FILE), SnapshotContents::of)))),
                 SnapshotCommands.command("snapshot ls", "Lists the keys in a snapshot")
                         .details("""
                                 Needs no cluster.
@@ -76,10 +76,6 @@ public final class SnapshotContentCommands implements CommandGroup {
                         .arguments(SnapshotCommands.FILE_OR_PLACE, KEY)
                         .flags(PREFIX, VALUE_ONLY, ClusterPast.AT, REVISION)
                         .runs(this::get));
-    }
-
-    private SnapshotFile file(Invocation line) {
-        return folder.existing(line.get(SnapshotCommands.FILE));
     }
 
     static SnapshotPast chosen(Invocation line, ClusterPast past) throws InterruptedException {

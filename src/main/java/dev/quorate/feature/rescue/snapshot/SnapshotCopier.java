@@ -7,6 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.backup.SnapshotLocations;
 import dev.quorate.change.snapshot.KeptSnapshot;
 import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.change.snapshot.OpenedSnapshot;
 import dev.quorate.change.snapshot.SnapshotStorage;
 import dev.quorate.change.snapshot.WorkDirectory;
 import dev.quorate.format.snapshot.SnapshotFile;
@@ -69,9 +70,9 @@ record SnapshotCopier(QuorateHome home) {
     }
 
     /** Returns the digest of the snapshot. An error names the original at {@code location}, not its temporary copy. */
-    private static String verified(Path file, String location, String hint) {
-        try {
-            SnapshotFile snapshot = new SnapshotFile(file);
+    private String verified(Path file, String location, String hint) {
+        try (OpenedSnapshot opened = OpenedSnapshot.of(new SnapshotFile(file), home)) {
+            SnapshotFile snapshot = opened.file();
             String digest = snapshot.checkedDigest();
             snapshot.inspect();
             return digest;

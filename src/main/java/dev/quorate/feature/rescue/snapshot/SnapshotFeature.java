@@ -8,11 +8,13 @@ import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.change.journal.RecordWarnings;
 import dev.quorate.change.snapshot.KeptSnapshot;
 import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.change.snapshot.OpenedSnapshot;
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.change.snapshot.VerifiedSnapshot;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.rescue.snapshot.follow.FollowCommands;
+import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.session.undo.KeyRestore;
@@ -38,7 +40,11 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                 () -> new RestoreDrill(restoring(), shared.clients(), shared.home(), shared.clock()),
                 shared.clock());
         return List.of(
-                new SnapshotCommands(saving(), manifests(), folder(), this::restoring, check),
+                new SnapshotCommands(
+                        new SnapshotWriter(saving(), manifests(), shared.home()),
+                        folder(),
+                        new LocalRestore(this::restoring, shared::past),
+                        check),
                 new FollowCommands(shared, (file, note) -> manifests().write(file, saving().save(file, note), note)),
                 new SnapshotCheckCommands(folder(), check),
                 new SnapshotContentCommands(folder(), shared::past),
@@ -97,9 +103,9 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
     }
 
     /** Without a manifest, the time is that of the file, which may be a copy: only the revision tells what a restore loses. */
-    private static Optional<LastSnapshot> ifUndamaged(KeptSnapshot snapshot) {
-        try {
-            VerifiedSnapshot verified = VerifiedSnapshot.of(snapshot.file());
+    private Optional<LastSnapshot> ifUndamaged(KeptSnapshot snapshot) {
+        try (OpenedSnapshot opened = OpenedSnapshot.of(new SnapshotFile(snapshot.file()), shared.home())) {
+            VerifiedSnapshot verified = VerifiedSnapshot.of(opened.file());
             return Optional.of(new LastSnapshot(snapshot.file(), verified.saved(), verified.revision()));
         } catch (OperatorException e) {
             return Optional.empty();

@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.change.backup.ContinuousBackups;
+import dev.quorate.change.backup.PointFlags;
 import dev.quorate.change.backup.Pruning;
 import dev.quorate.change.backup.SnapshotLocations;
 import dev.quorate.change.snapshot.Retention;
@@ -32,7 +33,7 @@ public final class SnapshotFolderCommands implements CommandGroup {
     private static final Argument<String> SOURCE = Argument.required(
             "snapshot",
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
-            "FILE, HOST:FILE or rclone:REMOTE:FILE; the newest of a directory if it ends with / or :");
+            "FILE, HOST:FILE or rclone:REMOTE:FILE; the newest of a directory if it ends with / or :; or a continuous backup");
     private static final Flag<Long> KEEP =
             Flag.value("keep", ValueTypes.DECIMAL, 10L, "how many of the newest snapshots of each cluster stay");
     static final Flag<Duration> WITHIN =
@@ -41,12 +42,14 @@ public final class SnapshotFolderCommands implements CommandGroup {
     private final SnapshotLocations locations;
     private final SnapshotListing listing;
     private final SnapshotCopier copier;
+    private final PointExport points;
     private final Clock clock;
 
     SnapshotFolderCommands(ContinuousBackups backups, SnapshotCopier copier, Clock clock) {
         this.locations = backups.locations();
         this.listing = new SnapshotListing(backups);
         this.copier = copier;
+        this.points = new PointExport(backups, copier, clock);
         this.clock = clock;
     }
 
@@ -57,17 +60,20 @@ public final class SnapshotFolderCommands implements CommandGroup {
                 command("snapshot copy", "Copies a snapshot to or from a host or S3, and verifies it")
                         .details("""
                                 The manifest is copied too, and no snapshot is overwritten. S3 and other storage need rclone on
-                                this machine, with a remote made by 'rclone config'.
+                                this machine, with a remote made by 'rclone config'. From a continuous backup, it writes a plain
+                                snapshot of the chosen point into the directory, or into a file whose name ends with .db.
 
                                   snapshot copy etcd1:
                                   snapshot copy backup.db ops@vault:/srv/etcd
                                   snapshot copy rclone:s3:backups/prod/ .
+                                  snapshot copy rclone:s3:backups/prod before.db --at 10:42
                                 """)
                         .effect(Effect.WRITES)
                         .onProtected(OnProtected.RUNS)
                         .arguments(SOURCE, DIRECTORY)
+                        .flags(PointFlags.AT, PointFlags.REVISION)
                         .longRunning()
-                        .runs(this::copy),
+                        .runs(this::copyFileOrPoint),
                 command("snapshot prune", "Deletes old snapshots, keeping the newest")
                         .details("""
                                 Shows which, asks, and verifies the newest first. Files without a manifest stay, and so do
@@ -102,6 +108,14 @@ public final class SnapshotFolderCommands implements CommandGroup {
         return CommandSpec.named(words, summary)
                 .group(SnapshotCommands.GROUP)
                 .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
+    }
+
+    private void copyFileOrPoint(Invocation line) throws InterruptedException {
+        if (points.isRequested(line, line.get(SOURCE))) {
+            points.run(line, line.get(SOURCE), line.get(DIRECTORY));
+        } else {
+            copy(line);
+        }
     }
 
     private void copy(Invocation line) throws InterruptedException {

@@ -38,12 +38,20 @@ public final class SnapshotRestorer {
         }
     }
 
-    /** @throws OperatorException if the file is damaged, a directory is not free, or there is no suitable tool */
-    Prepared prepare(RestoreRequest request) throws InterruptedException {
+    /**
+     * @param shown see {@link SnapshotFile#shown}
+     * @throws OperatorException if the file is damaged, a directory is not free, or there is no suitable tool
+     */
+    Prepared prepare(RestoreRequest request, Path shown) throws InterruptedException {
         RestorePaths paths = new RestorePaths(host, request.directories());
         paths.requireFree();
-        Inspection snapshot = verified(request);
+        Inspection snapshot = verified(request, new SnapshotFile(request.file(), shown));
         return new Prepared(request, paths, tool(request, snapshot.clusterVersion()), snapshot.status());
+    }
+
+    /** @throws OperatorException if a directory of {@code request} is in use; this is known before a snapshot is fetched */
+    void requireFree(RestoreRequest request) throws InterruptedException {
+        new RestorePaths(host, request.directories()).requireFree();
     }
 
     /** @throws OperatorException if the tool fails; incomplete files are deleted then */
@@ -61,8 +69,7 @@ public final class SnapshotRestorer {
         }
     }
 
-    private static Inspection verified(RestoreRequest request) {
-        SnapshotFile file = SnapshotFile.existing(request.file().toString());
+    private static Inspection verified(RestoreRequest request, SnapshotFile file) {
         if (!request.skipHashCheck()) {
             file.checkedDigest();
         }

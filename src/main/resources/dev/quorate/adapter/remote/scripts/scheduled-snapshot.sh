@@ -6,6 +6,7 @@ set -eu
 umask 077
 export LC_ALL=C ETCDCTL_API=3
 result=$2
+compress=false
 . "$1/settings"
 [ ! -e "$1/login" ] || { ETCDCTL_USER=$(cat "$1/login") && export ETCDCTL_USER; }
 [ ! -e "$1/rclone.conf" ] || export RCLONE_CONFIG="$1/rclone.conf"
@@ -14,7 +15,7 @@ draft=$directory/.$cluster-$member.new
 finish() {
     status=$?
     set +e
-    rm -f "$draft" "$draft.part"
+    rm -f "$draft" "$draft.part" "$draft.gz"
     if [ "$status" = 0 ]; then echo ok; else echo "cannot $step: $(tail -n 1 "$result.log")"; fi >"$result.new"
     mv "$result.new" "$result"
     cat "$result.log" "$result"
@@ -27,7 +28,7 @@ field() { printf '%s\n' "$2" | sed -n "s/^\"$1\" : //p" | tr -d '"'; }
 # clock was set back.
 older() {
     while read -r file; do
-        case $file in "$name") ;; "$cluster-$member"-????????T??????Z.db) echo "$file" ;; esac
+        case $file in "$name") ;; "$cluster-$member"-????????T??????Z.db | "$cluster-$member"-????????T??????Z.db.gz) echo "$file" ;; esac
     done | sort -r | tail -n "+$(($1 + 1))"
 }
 
@@ -46,7 +47,7 @@ expired() {
 
 prune() {
     step="delete old snapshots"
-    printf '%s\n' *.db | older "$1" | while read -r old; do
+    printf '%s\n' *.db *.db.gz | older "$1" | while read -r old; do
         if [ -e "./$old.json" ] && expired "$old" "$(cat "./$old.json")"; then rm -- "$old" "$old.json"; fi
     done
 }
@@ -83,6 +84,7 @@ auth=$(ask auth status 2>/dev/null | sed -n 's/^Authentication Status: //p')
 
 saved=$(date -u +%Y-%m-%dT%H:%M:%SZ)
 name=$cluster-$member-$(echo "$saved" | tr -d :-).db
+[ "$compress" = false ] || name=$name.gz
 # Makes room if the number to keep was lowered.
 prune "$keep"
 
@@ -98,6 +100,12 @@ tool=$programs/etcdutl
 contents=$("$tool" snapshot status "$draft" -w fields)
 sha256=$(head -c -32 "$draft" | sha256sum | cut -d' ' -f1)
 [ "$sha256" = "$(tail -c 32 "$draft" | od -An -vtx1 | tr -d ' \n')" ] || fail "its SHA-256 is wrong"
+
+if [ "$compress" = true ]; then
+    step="compress the snapshot"
+    gzip -c <"$draft" >"$draft.gz"
+    mv "$draft.gz" "$draft"
+fi
 
 step="write the manifest"
 cat >"./$name.json" <<END

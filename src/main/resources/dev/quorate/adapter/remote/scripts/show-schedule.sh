@@ -5,7 +5,8 @@
 [ -e "$1" ] || exit 0
 . "$1"
 count=0
-for file in "$directory/$cluster-$member"-????????T??????Z.db; do
+for file in "$directory/$cluster-$member"-????????T??????Z.db*; do
+    case $file in *.db | *.db.gz) ;; *) continue ;; esac
     [ -f "$file" ] || continue
     count=$((count + 1))
     newest=$file

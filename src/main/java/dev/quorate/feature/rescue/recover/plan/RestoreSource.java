@@ -8,6 +8,7 @@ import dev.quorate.change.backup.PointFlags;
 import dev.quorate.change.backup.RestorePoint;
 import dev.quorate.change.backup.SeriesEnd;
 import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.snapshot.OpenedSnapshot;
 import dev.quorate.change.snapshot.VerifiedSnapshot;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.format.snapshot.SnapshotFaults;
@@ -21,10 +22,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The snapshot that {@code recover restore} uses: a file, or one that is made of a continuous backup. That one stays in the
- * cluster's directory as long as an interrupted recovery needs it.
+ * The snapshot that {@code recover restore} uses: a file, or one that is unpacked or made of a continuous backup. That one
+ * stays in the cluster's directory as long as an interrupted recovery needs it.
  *
- * @param origin where it is from, to follow "replaced by"; empty for a file
+ * @param origin where it is from, to follow "replaced by"; empty for a plain file
  */
 record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<String> origin)
         implements AutoCloseable {
@@ -33,9 +34,10 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
             throws InterruptedException {
         ContinuousBackups backups = shared.backups();
         if (!backups.isPlace(word)) {
-            Path file = Path.of(backups.locations().folder().resolved(word));
             PointFlags.requireNone(line, word);
-            return new RestoreSource(cluster, VerifiedSnapshot.ofSnapshotOrDatabase(file), Optional.empty());
+            try (OpenedSnapshot opened = backups.locations().folder().open(word)) {
+                return ofFile(cluster, opened);
+            }
         }
         try (BackupPlace place = backups.open(word)) {
             RestorePoint point = PointFlags.point(line, place, shared.clock());
@@ -60,6 +62,19 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
             }
             return new RestoreSource(cluster, snapshot, Optional.of(String.join("; ", parts)));
         }
+    }
+
+    /** The hosts get an unpacked copy of a compressed snapshot. */
+    private static RestoreSource ofFile(KnownCluster cluster, OpenedSnapshot opened) {
+        VerifiedSnapshot snapshot = VerifiedSnapshot.ofSnapshotOrDatabase(opened.file());
+        if (opened.copy().isEmpty()) {
+            return new RestoreSource(cluster, snapshot, Optional.empty());
+        }
+        Path file = folder(cluster).resolve("unpacked-" + snapshot.sha256().substring(0, 16) + ".db");
+        keep(snapshot.file(), file);
+        String origin = "that of %s, revision %d, saved %s"
+                .formatted(opened.file().shown(), snapshot.revision(), PointInTime.text(snapshot.saved()));
+        return new RestoreSource(cluster, snapshot.movedTo(file), Optional.of(origin));
     }
 
     /** Not part of the plan, whose hash must not change while the follower goes on. */

@@ -38,6 +38,7 @@ public record FollowCommands(SharedServices shared, SnapshotSaving saving) imple
             "name",
             ValueType.of("name", FollowCommands::name),
             "what the backup calls the cluster, if no context is in use");
+    private static final Flag<Boolean> COMPRESS = Flag.bool("compress", "compresses the snapshots with gzip");
     private static final Flag<Boolean> FORGET =
             Flag.bool("forget", "saves nothing, and makes status, doctor and recover stop checking this place");
 
@@ -59,7 +60,7 @@ public record FollowCommands(SharedServices shared, SnapshotSaving saving) imple
                           snapshot follow --forget backups/prod
                         """)
                         .arguments(PLACE)
-                        .flags(EVERY, KEEP, WITHIN, NAME, FORGET)
+                        .flags(EVERY, KEEP, WITHIN, NAME, COMPRESS, FORGET)
                         .runs(this::follow));
     }
 
@@ -73,7 +74,8 @@ public record FollowCommands(SharedServices shared, SnapshotSaving saving) imple
                 line,
                 line.get(PLACE),
                 line.get(NAME),
-                new FollowSettings(line.get(EVERY), new Retention(line.get(KEEP), line.get(WITHIN))));
+                new FollowSettings(
+                        line.get(EVERY), new Retention(line.get(KEEP), line.get(WITHIN)), line.get(COMPRESS)));
     }
 
     private static String name(String word) throws BadValueException {

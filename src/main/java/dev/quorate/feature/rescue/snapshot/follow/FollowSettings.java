@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** @param every the time between two snapshots */
-record FollowSettings(Duration every, Retention retention) {
+record FollowSettings(Duration every, Retention retention, boolean compress) {
     private static final Duration LONGEST_SPAN = Duration.ofDays(36_500);
 
     /** The time that the kept snapshots would cover at their regular interval. Additional snapshots do not shorten it. */

@@ -10,6 +10,7 @@ import dev.quorate.change.backup.SelfCheckResult;
 import dev.quorate.change.backup.Series;
 import dev.quorate.change.backup.SnapshotName;
 import dev.quorate.change.snapshot.KeptSnapshot;
+import dev.quorate.change.snapshot.SnapshotCompression;
 import dev.quorate.change.snapshot.SnapshotFolder;
 import dev.quorate.change.snapshot.SnapshotManifest;
 import dev.quorate.change.snapshot.WorkDirectory;
@@ -50,9 +51,14 @@ record SeriesSnapshots(FollowTarget target, FollowSettings settings, FollowerToo
         }
 
         void deleteFiles() {
-            for (Path each : List.of(file, SnapshotFolder.manifest(file))) {
+            for (Path each :
+                    List.of(file, SnapshotFolder.manifest(file), compressed(), SnapshotFolder.manifest(compressed()))) {
                 SnapshotFaults.reading(each, () -> Files.deleteIfExists(each));
             }
+        }
+
+        Path compressed() {
+            return Path.of(file + SnapshotCompression.SUFFIX);
         }
     }
 
@@ -64,7 +70,10 @@ record SeriesSnapshots(FollowTarget target, FollowSettings settings, FollowerToo
             tools.snapshots().save(file, this::noteWarning);
             SnapshotManifest manifest = manifest(file);
             var name = new SnapshotName(
-                    series, manifest.revision(), tools.clock().instant().truncatedTo(ChronoUnit.MILLIS));
+                    series,
+                    manifest.revision(),
+                    tools.clock().instant().truncatedTo(ChronoUnit.MILLIS),
+                    settings.compress());
             return new Draft(work, file, new Taken(name, Long.parseUnsignedLong(manifest.clusterId(), 16), access));
         } catch (RuntimeException | InterruptedException e) {
             work.close();
@@ -76,9 +85,14 @@ record SeriesSnapshots(FollowTarget target, FollowSettings settings, FollowerToo
     /** Moves the snapshot into the destination. */
     void keep(Draft draft) throws InterruptedException {
         SnapshotName name = draft.taken().name();
-        long size = draft.file().toFile().length();
-        target.keep(draft.file(), name.text());
-        target.keep(SnapshotFolder.manifest(draft.file()), name.text() + ".json");
+        Path file = draft.file();
+        if (name.compressed()) {
+            file = draft.compressed();
+            SnapshotCompression.compress(draft.file(), file);
+        }
+        long size = file.toFile().length();
+        target.keep(file, name.text());
+        target.keep(SnapshotFolder.manifest(file), name.text() + ".json");
         tools.note().accept("saved a snapshot of revision %d, %s".formatted(name.revision(), ByteSize.text(size)));
     }
 

@@ -139,6 +139,38 @@ class BackupHistoryIT {
         assertThat(leases.values()).containsExactly(7_000L);
     }
 
+    @Test
+    void compressedBackupsAreCheckedListedAndRestoredFromTheDestinationAlone() throws Exception {
+        etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
+        try (RunningFollower follower = follower("--every=1s", "--keep=1000", "--compress")) {
+            put("key", "good");
+            follower.awaitRevision(put("key", "bad"));
+            Waits.await("a check").until(() -> !files("-r3-.*db.gz.passed").isEmpty());
+        }
+        Path saved = Files.createDirectory(directory.resolve("saved"));
+        assertThat(run("snapshot", "save", saved.resolve("one").toString(), "--compress")
+                        .output())
+                .contains("one.gz");
+        Program elsewhere = new Program(directory.resolve("another home"));
+        Path data = directory.resolve("restored");
+
+        Program.Result restored =
+                elsewhere.run("snapshot", "restore", place.toString(), "--rev=2", "--data-dir=" + data);
+
+        assertThat(restored.status()).as("%s", restored).isZero();
+        assertThat(elsewhere
+                        .run("snapshot", "get", data.resolve("member/snap/db").toString(), "key")
+                        .output())
+                .isEqualTo("key\ngood\n");
+        assertThat(elsewhere.run("snapshot", "list", saved.toString()).output())
+                .startsWith("one.gz, ")
+                .doesNotContain("no manifest");
+        assertThat(elsewhere
+                        .run("snapshot", "drill", saved.resolve("one.gz").toString())
+                        .output())
+                .contains("passed", "revision 3");
+    }
+
     /** Adds the change file that an agent would have written while its clock was ahead. */
     private void appendHeartbeat(Instant time) throws Exception {
         try (BackupPlace opened =

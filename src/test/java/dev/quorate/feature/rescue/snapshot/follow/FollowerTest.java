@@ -26,7 +26,7 @@ class FollowerTest {
     }
 
     private static Duration span(int keep, Duration within) {
-        return new FollowSettings(Duration.ofHours(1), new Retention(keep, within))
+        return new FollowSettings(Duration.ofHours(1), new Retention(keep, within), false)
                 .span()
                 .length();
     }

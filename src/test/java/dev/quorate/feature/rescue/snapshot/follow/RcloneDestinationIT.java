@@ -126,7 +126,7 @@ class RcloneDestinationIT {
                     home(),
                     new AgentClock(Clock.systemUTC()),
                     notes::add);
-            var settings = new FollowSettings(Duration.ofHours(1), new Retention(1, Duration.ZERO));
+            var settings = new FollowSettings(Duration.ofHours(1), new Retention(1, Duration.ZERO), false);
             FutureTask<Boolean> agent = new FutureTask<>(() -> {
                 new Follower(() -> new BucketTarget(bucket, notes::add), settings, tools, _ -> {}).run();
                 return true;

@@ -1,0 +1,33 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.change.backup.PointFlags;
+import dev.quorate.change.history.ClusterPast;
+import dev.quorate.change.history.SnapshotPast;
+import dev.quorate.change.snapshot.RestoreRequest;
+import dev.quorate.kernel.command.Invocation;
+import java.util.function.Supplier;
+
+/** Runs {@code snapshot restore}, from a file or from a point of a continuous backup. */
+record LocalRestore(Supplier<SnapshotRestorer> restorer, Supplier<ClusterPast> past) {
+
+    void run(Invocation line, String word) throws InterruptedException {
+        RestoreRequest request = RestoreLine.request(line, word);
+        if (!past.get().backups().isPlace(word)) {
+            PointFlags.requireNone(line, word);
+        }
+        restorer.get().requireFree(request);
+        try (SnapshotPast snapshot =
+                past.get().inSnapshots().of(word, line.get(PointFlags.AT), line.get(PointFlags.REVISION), line::note)) {
+            SnapshotRestorer.Prepared restore = restorer.get()
+                    .prepare(
+                            request.withFile(snapshot.file().path()),
+                            snapshot.file().shown());
+            if (line.dryRun()) {
+                line.note("would restore " + restore.described());
+                return;
+            }
+            restorer.get().run(restore);
+            line.note("restored " + restore.described());
+        }
+    }
+}

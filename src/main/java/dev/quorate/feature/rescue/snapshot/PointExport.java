@@ -1,0 +1,104 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.change.backup.BackupPlace;
+import dev.quorate.change.backup.ContinuousBackups;
+import dev.quorate.change.backup.PointFlags;
+import dev.quorate.change.backup.RestorePoint;
+import dev.quorate.change.backup.SnapshotLocations;
+import dev.quorate.change.snapshot.KeptSnapshot;
+import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.change.snapshot.SnapshotFolder;
+import dev.quorate.change.snapshot.SnapshotManifest;
+import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.change.snapshot.WorkDirectory;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.kernel.command.Invocation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes a point of a continuous backup as an ordinary snapshot with a manifest. It needs neither a cluster nor a context. */
+record PointExport(ContinuousBackups backups, SnapshotCopier copier, Clock clock) {
+
+    /** Whether {@code snapshot copy} is asked for a point, and not for a stored file. A final slash or colon means the newest file. */
+    boolean isRequested(Invocation line, String source) throws InterruptedException {
+        if (!backups.isPlace(source)) {
+            PointFlags.requireNone(line, source);
+            return false;
+        }
+        if (line.given(PointFlags.AT) || line.given(PointFlags.REVISION)) {
+            return true;
+        }
+        if (source.endsWith("/") || source.endsWith(":")) {
+            return false;
+        }
+        try (BackupPlace place = backups.open(source)) {
+            return !place.isEmpty();
+        } catch (OperatorException _) {
+            return false; // It may be a file. If it is not, copying it reports the cause.
+        }
+    }
+
+    /** @param target a directory, or a file if it ends with {@code .db} */
+    void run(Invocation line, String source, Optional<String> target) throws InterruptedException {
+        Optional<String> file = target.filter(word -> word.endsWith(".db") && !Files.isDirectory(Path.of(word)));
+        int nameStart = file.map(word -> word.lastIndexOf(word.contains("/") ? '/' : ':') + 1)
+                .orElse(0);
+        SnapshotStorage storage = backups.locations()
+                .directory(file.map(word -> nameStart == 0 ? "." : word.substring(0, nameStart))
+                        .or(() -> target));
+        try (BackupPlace place = backups.open(source);
+                WorkDirectory work = WorkDirectory.in(backups.home())) {
+            RestorePoint point = PointFlags.point(line, place, clock);
+            point.warnings().forEach(warning -> line.note("warning: " + warning));
+            String name = file.map(word -> word.substring(nameStart)).orElse(point.fileName());
+            String route = "%s, from %s to %s".formatted(point.text(), place.location(), storage.location(name));
+            if (line.dryRun()) {
+                line.note("would copy " + route);
+                return;
+            }
+            line.note("copying " + route);
+            BackupPlace.Rebuilt rebuilt = place.snapshot(point);
+            rebuilt.warnings().forEach(warning -> line.note("warning: " + warning + "; an older snapshot is used"));
+            KeptSnapshot snapshot =
+                    withManifest(rebuilt.file(), point, work.path().resolve(name));
+            copier.copy(new SnapshotLocations.Found(new LocalStorage(work.path()), snapshot), storage);
+            line.print(new KeptSnapshotsView(storage, List.of(snapshot)));
+        }
+    }
+
+    /** Without a manifest, the file's time would make old data look like the newest snapshot. */
+    private static KeptSnapshot withManifest(SnapshotFile rebuilt, RestorePoint point, Path file) {
+        VerifiedSnapshot verified = VerifiedSnapshot.of(rebuilt);
+        try {
+            Files.move(rebuilt.path(), file);
+            var manifest = new SnapshotManifest(
+                    point.moment().truncatedTo(ChronoUnit.SECONDS),
+                    point.cluster(),
+                    point.clusterId() == 0 ? "" : Long.toHexString(point.clusterId()),
+                    "",
+                    "",
+                    "",
+                    verified.version().map(EtcdVersion::toString).orElse(""),
+                    "",
+                    point.revision(),
+                    Files.size(file),
+                    verified.sha256(),
+                    verified.authentication(),
+                    List.of());
+            AtomicFile.write(SnapshotFolder.manifest(file), manifest.json());
+            return KeptSnapshot.of(file);
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(file, e);
+        }
+    }
+}
