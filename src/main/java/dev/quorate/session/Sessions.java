@@ -1,6 +1,7 @@
 package dev.quorate.session;
 
 import dev.quorate.base.job.JobLocal;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,6 +15,10 @@ public final class Sessions {
     private static final ScopedValue<Optional<Session>> OVERLAY = ScopedValue.newInstance();
 
     private final JobLocal<AtomicReference<Session>> standing;
+
+    private final AtomicReference<Optional<FailedConnection>> failed = new AtomicReference<>(Optional.empty());
+
+    private record FailedConnection(Session from, Session to) {}
 
     public Sessions(Session first) {
         standing = new JobLocal<>(() -> new AtomicReference<>(first));
@@ -31,6 +36,19 @@ public final class Sessions {
 
     public void change(Session next) {
         SCRIPT.orElse(standing.get()).set(next);
+    }
+
+    /** Records that the standing session was not changed to {@code wanted}, because none of its endpoints answered. */
+    public void failedToConnect(Session wanted) {
+        failed.set(Optional.of(new FailedConnection(standing(), wanted)));
+    }
+
+    /** The session that the operator last failed to connect to; empty if the standing session has changed since. */
+    @SuppressWarnings("ReferenceEquality") // choosing the same cluster again is a change too
+    public Optional<Session> failedConnection() {
+        return Objects.requireNonNull(failed.get())
+                .filter(attempt -> attempt.from() == standing())
+                .map(FailedConnection::to);
     }
 
     /** Runs {@code line} with {@code overlay} as its own session. */

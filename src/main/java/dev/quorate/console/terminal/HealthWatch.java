@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,11 +30,16 @@ final class HealthWatch implements AutoCloseable {
     private final Runnable afterCheck;
     private final BooleanSupplier paused;
     private final Semaphore wanted = new Semaphore(0);
+    private final AtomicLong successes = new AtomicLong();
     private volatile @Nullable Seen seen;
     private volatile @Nullable Thread watcher;
 
-    /** The result of a check, and the cluster and user it belongs to. */
-    private record Seen(EtcdSettings cluster, Optional<Login> login, SeenHealth health) {}
+    /**
+     * The result of a check, and the cluster and user it belongs to.
+     *
+     * @param successes how many commands had succeeded when the check began
+     */
+    private record Seen(EtcdSettings cluster, Optional<Login> login, SeenHealth health, long successes) {}
 
     /** @param paused whether a live view hides the prompt, so that no checks are needed */
     HealthWatch(Sessions sessions, HealthSource look, Runnable afterCheck, BooleanSupplier paused) {
@@ -54,7 +60,13 @@ final class HealthWatch implements AutoCloseable {
         if (last == null || !last.cluster.equals(now.etcd()) || !last.login.equals(now.login())) {
             return Optional.empty();
         }
-        return Optional.of(last.health);
+        boolean outdated = last.health instanceof SeenHealth.Silent && last.successes != successes.get();
+        return outdated ? Optional.empty() : Optional.of(last.health);
+    }
+
+    /** A command has succeeded, so the cluster may have answered it. Earlier checks no longer prove that nothing answers. */
+    void commandSucceeded() {
+        successes.incrementAndGet();
     }
 
     /** Requests another check soon. */
@@ -94,9 +106,10 @@ final class HealthWatch implements AutoCloseable {
             return;
         }
         Session session = sessions.standing();
+        long before = successes.get();
         try {
             Optional<SeenHealth> health = look.look();
-            seen = health.map(one -> new Seen(session.etcd(), session.login(), one))
+            seen = health.map(one -> new Seen(session.etcd(), session.login(), one, before))
                     .orElse(null);
         } catch (InterruptedException e) {
             throw e;

@@ -120,6 +120,9 @@ public final class ReplRunner implements InteractiveConsole {
                         stopJobs().forEach(line -> TerminalText.line(terminal, line));
                         return outcome.status();
                     }
+                    if (outcome.succeeded()) {
+                        watch.commandSucceeded();
+                    }
                     watch.refresh();
                     Memory.giveBack();
                 }

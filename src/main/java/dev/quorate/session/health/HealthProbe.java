@@ -22,6 +22,7 @@ public final class HealthProbe {
     private static final ProbeTimeouts TIME =
             new ProbeTimeouts(Duration.ofMillis(1000), Duration.ofMillis(1400), Duration.ofMillis(1900));
 
+    private static final Duration QUICK = Duration.ofMillis(250);
     private static final Duration FOR_METRICS = Duration.ofMillis(400);
 
     private final Sessions sessions;
@@ -29,6 +30,7 @@ public final class HealthProbe {
     private final SizeLog sizes;
     private final BiFunction<ProbeResult, Map<Endpoint, Long>, Diagnosis> diagnosis;
     private final OneWriteATerm writes = new OneWriteATerm();
+    private boolean slow;
     private List<?> asked = List.of();
     private Map<Endpoint, Long> quotas = Map.of();
 
@@ -54,13 +56,25 @@ public final class HealthProbe {
         if (client.isEmpty()) {
             return Optional.of(new SeenHealth.LogIn());
         }
-        ProbeResult look = writes.addTo(
-                PeerTraffic.addTo(ClusterProbe.look(client.get(), TIME), client.get(), FOR_METRICS), client.get());
+        ProbeResult look =
+                writes.addTo(PeerTraffic.addTo(probe(client.get()), client.get(), FOR_METRICS), client.get());
         if (look instanceof ClusterState state) {
             sizes.add(state);
         }
         Optional<Failure> refusal = look.refusal();
         return refusal.isPresent() ? refused(refusal.get()) : Optional.of(summary(name, look, client.get()));
+    }
+
+    /** After a check that no member answered quickly, the members get as much time as commands give them. */
+    private ProbeResult probe(EtcdClient client) throws InterruptedException {
+        ProbeTimeouts time =
+                slow ? ProbeTimeouts.within(sessions.standing().etcd().timeouts()) : TIME;
+        ProbeResult result = ClusterProbe.look(client, time);
+        slow = !(result instanceof ClusterState state
+                && state.members().stream()
+                        .anyMatch(member ->
+                                member.status().isPresent() && member.latency().compareTo(QUICK) < 0));
+        return result;
     }
 
     private Optional<SeenHealth> refused(Failure failure) {

@@ -124,7 +124,7 @@ final class Authentication {
                 ? "no private key to log in to %s with".formatted(stop)
                 : "%s rejected every method tried: %s".formatted(stop, String.join(", ", tried));
         String hint =
-                "name the user and key with --ssh-user and --identity, or copy your key there: host copy-key --hosts "
+                "set User and IdentityFile in ~/.ssh/config (or ssh.user and ssh.identity in the cluster file), or copy your key there: host copy-key --hosts "
                         + stop.login();
         return new OperatorException(
                 new Failure(what, hint + LoginMethod.untried(client, stop.options()), ExitCode.BAD_CONNECTION));

@@ -33,19 +33,19 @@ final class Elevator {
                 throw OperatorException.of(
                         ExitCode.ERROR,
                         "sudo of %s runs only on a terminal: sudoers has requiretty".formatted(runner.end()),
-                        "add 'Defaults:%s !requiretty' with visudo there, or log in as root: --ssh-user root"
+                        "add 'Defaults:%s !requiretty' with visudo there, or log in as root"
                                 .formatted(runner.end().user()));
             case "fails" ->
                 throw OperatorException.of(
                         ExitCode.ERROR,
                         "sudo fails for %s: %s"
                                 .formatted(runner.end(), probe.errorText().strip()),
-                        "repair sudo there until 'sudo true' works, or log in as root: --ssh-user root");
+                        "repair sudo there until 'sudo true' works, or log in as root");
             default ->
                 throw OperatorException.of(
                         ExitCode.ERROR,
                         "%s is not root and there is no sudo".formatted(runner.end()),
-                        "install sudo there, or log in as root: --ssh-user root");
+                        "install sudo there, or log in as root");
         };
     }
 
@@ -139,7 +139,7 @@ final class Elevator {
             throw refused(
                     end,
                     "%s may not use sudo: %s".formatted(end, result.errorText().strip()),
-                    "have the user added to the group sudo, or log in as another: --ssh-user");
+                    "have the user added to the group sudo, or log in as another user");
         }
         return result.succeeded();
     }

@@ -59,6 +59,6 @@ final class KnownHostsCommand {
         return OperatorException.of(
                 ExitCode.BAD_CONNECTION,
                 "KnownHostsCommand %s failed for %s: %s".formatted(program, stop, reason),
-                "fix the command in ~/.ssh/config, or name a file of host keys with --known-hosts");
+                "fix the command in ~/.ssh/config, or name a file of host keys there with UserKnownHostsFile");
     }
 }

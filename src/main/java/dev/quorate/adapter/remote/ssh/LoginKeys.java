@@ -61,7 +61,7 @@ final class LoginKeys {
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         "the private key %s of host %s cannot be read".formatted(path, stop.name()),
-                        "name another with --identity, or in IdentityFile of ~/.ssh/config");
+                        "name another key with IdentityFile in ~/.ssh/config, or with ssh.identity in the cluster file");
             }
             files.add(KeyFile.open(client, path, new char[0]));
         }

@@ -91,7 +91,7 @@ public final class SeenHostKey {
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         "cannot remember the host key of %s: UserKnownHostsFile names no file".formatted(stop),
-                        "name one in ~/.ssh/config or with --known-hosts"));
+                        "name a file in ~/.ssh/config, or with ssh.known-hosts in the cluster file"));
     }
 
     /** Adds the key to the known hosts. */

@@ -150,7 +150,7 @@ final class SshConnector {
             return new OperatorException(
                     new Failure(
                             stop + " refused further keys after several wrong ones",
-                            "name the right one with --identity",
+                            "correct the path of the private key",
                             ExitCode.BAD_CONNECTION),
                     e);
         }

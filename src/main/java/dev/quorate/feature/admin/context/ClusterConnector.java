@@ -49,7 +49,7 @@ public final class ClusterConnector {
         connections.forgetPasswords();
         Session asking =
                 resolver.overlay(next, sessions.current().layers().line().only(Part.TIMING));
-        ClusterState state = sessions.under(asking, () -> answering(asking));
+        ClusterState state = sessions.under(asking, () -> answering(asking, next));
         Optional<String> start = context.flatMap(contexts::saveForLater);
         sessions.change(context.map(saved -> resolver.savedAs(next, saved)).orElse(next));
         return new Connected(state, save, start);
@@ -59,12 +59,15 @@ public final class ClusterConnector {
         return sessions.standing().warning();
     }
 
-    private ClusterState answering(Session session) throws InterruptedException {
+    private ClusterState answering(Session session, Session wanted) throws InterruptedException {
         ProbeResult look = ClusterProbe.look(
                 connections.client(), ProbeTimeouts.within(session.etcd().timeouts()));
         return switch (look) {
             case ClusterState state -> state;
-            case ProbeResult.Nothing nothing -> throw silent(nothing.replies());
+            case ProbeResult.Nothing nothing -> {
+                sessions.failedToConnect(wanted);
+                throw silent(nothing.replies());
+            }
         };
     }
 

@@ -14,6 +14,7 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
+import dev.quorate.session.SettingName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -44,10 +45,29 @@ final class AssessedClusters {
         this.choice = new ClusterChoice(shared.home(), sessions);
     }
 
-    <T> T with(Invocation line, Work<T> work) throws InterruptedException {
+    <T> T with(Invocation line, Work<T> work) throws Exception {
+        Optional<Session> failed = namesCluster(line) ? Optional.empty() : sessions.failedConnection();
+        if (failed.isPresent()) {
+            line.note("checking %s, where connect has failed; to check another cluster, name it or use it"
+                    .formatted(failed.get().endpointList()));
+            Session session = shared.resolver()
+                    .overlay(failed.get(), sessions.current().layers().line());
+            return sessions.under(
+                    session,
+                    () -> connected(Optional.empty(), () -> unknown(false).with(line), work));
+        }
         return line.get(UnknownCluster.HOSTS).isEmpty()
                 ? connected(known(line), () -> unknown(false).with(line), work)
                 : work.on(onHosts(line));
+    }
+
+    private boolean namesCluster(Invocation line) {
+        Session session = sessions.current();
+        return line.get(ClusterChoice.NAME).isPresent()
+                || line.get(ClusterChoice.FILE).isPresent()
+                || !line.get(UnknownCluster.HOSTS).isEmpty()
+                || session.layers().line().has(SettingName.ENDPOINTS)
+                || !session.layers().base().equals(sessions.standing().layers().base());
     }
 
     /** Works on the cluster that the session is connected to. */

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.session.advice.Advice;
+import dev.quorate.session.advice.Loss;
+import dev.quorate.session.health.Cause;
 import dev.quorate.session.health.Diagnosis;
+import dev.quorate.session.health.SizeLog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AdviceSafetyTest {
@@ -68,5 +72,36 @@ class AdviceSafetyTest {
                         "host facts --context prod",
                         "",
                         "recover restore a.db prod --host etcd1=ADDRESS --host etcd2=ADDRESS");
+    }
+
+    @Test
+    void statesALossAsTheTimeAtWhichTheClusterHadNoMoreThanTheSurvivor() {
+        Instant kept = Instant.parse("2026-12-18T10:42:00Z");
+        Diagnosis found = new BrokenCluster()
+                .stoppedAt(500)
+                .withoutData()
+                .withoutData()
+                .seen(new SizeLog.Entry(kept, 480, 0, 0))
+                .seen(new SizeLog.Entry(kept.plusSeconds(600), 700, 0, 0))
+                .diagnosis();
+
+        assertThat(found.advice().getFirst().loss())
+                .isEqualTo(new Loss(Loss.Kind.OTHER_MEMBERS, 500, Optional.of(kept)));
+        assertThat(found.advice().getFirst().effect()).contains("at most the writes since 2026-12-18 10:42 UTC");
+    }
+
+    @Test
+    void reportsALearnerAsALearner() {
+        Diagnosis found = new BrokenCluster()
+                .stoppedOf(3)
+                .stoppedOf(3)
+                .stoppedOf(3)
+                .stoppedLearner()
+                .diagnosis();
+
+        assertThat(found.causes())
+                .filteredOn(cause -> cause.kind() == Cause.Kind.LEARNER)
+                .extracting(Cause::member)
+                .containsExactly("learner");
     }
 }
