@@ -225,14 +225,14 @@ class RecoverIT {
                 .contains("lab: healthy", "no data was replaced yet", "only if you still want the recovery");
         assertThat(program().runScript("doctor --period 1ms --no-hosts").output())
                 .contains("a recovery of this cluster is not complete [recovering]");
-        for (String note : List.of("stop member on .*: done", "stage .*: replace data")) {
+        interrupt(line, "stop member on .*: done");
+        assertThat(program().runScript("recover").output().lines())
+                .as("while the old data is whole")
+                .containsSubsequence("lab: a recovery is not complete", "do: cluster up", "or: " + line);
+        for (String note : List.of("stage .*: replace data", "replace data on .*: done")) {
             interrupt(line, note);
-            assertThat(program().runScript("recover").output().lines())
-                    .as("while the old data is whole")
-                    .containsSubsequence("lab: a recovery is not complete", "do: cluster up", "or: " + line);
+            assertThat(advice("a recovery is not complete")).isEqualTo(line);
         }
-        interrupt(line, "replace data on .*: done");
-        assertThat(advice("a recovery is not complete")).isEqualTo(line);
         assertThat(program().runScript("status").error())
                 .anyMatch(each -> each.contains("a recovery of this cluster is not complete"));
         assertThat(program().runScript("doctor").error()).anyMatch(each -> each.contains("a recovery is not complete"));
