@@ -1,6 +1,5 @@
 package dev.quorate.feature.observe.doctor;
 
-import dev.quorate.base.failure.Nearest;
 import dev.quorate.feature.observe.doctor.check.DoctorChecks;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.CompletionKind;
@@ -26,9 +25,7 @@ final class FindingIds {
 
     private static String parse(String word) throws BadValueException {
         if (!ALL.contains(word)) {
-            throw new BadValueException(Nearest.to(word, ALL)
-                    .map(nearest -> "no finding has this ID; did you mean " + nearest + "?")
-                    .orElse("no finding has this ID; doctor shows the ID next to each finding"));
+            throw new BadValueException("no finding has this ID; doctor shows the ID next to each finding");
         }
         return word;
     }

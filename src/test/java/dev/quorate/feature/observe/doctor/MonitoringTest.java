@@ -72,10 +72,9 @@ class MonitoringTest {
     }
 
     @Test
-    void anUnknownIdIsRefusedWithTheNearestOne() {
-        assertThatThrownBy(() -> FindingIds.TYPE.parse("no-bakup"))
-                .hasMessageContaining("no finding has this ID")
-                .hasMessageContaining("no-backup");
+    void anUnknownIdIsRefusedAndTheConsoleCanSuggestTheRightOne() {
+        assertThatThrownBy(() -> FindingIds.TYPE.parse("no-bakup")).hasMessageContaining("no finding has this ID");
+        assertThat(FindingIds.TYPE.choices()).contains("no-backup");
     }
 
     @Test
