@@ -24,8 +24,10 @@ import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.change.step.certificate.DistributeCertificates;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.EtcdSpec.Source;
 import dev.quorate.model.spec.MemberSettings.State;
@@ -84,8 +86,23 @@ public final class LocalCluster implements AutoCloseable {
         List<NodeSpec> nodes = IntStream.rangeClosed(1, members)
                 .mapToObj(number -> NodeSpec.of("etcd" + number, network + number))
                 .toList();
-        return new LocalCluster(directory, ClusterSpec.of("lab", nodes).withService(ServiceSpec.PROCESSES))
-                .running(dev.quorate.testing.etcd.EtcdBinaries.V3_5);
+        ClusterSpec spec =
+                ClusterSpec.of("lab", nodes).withService(ServiceSpec.PROCESSES).withConfiguration(quickElections());
+        return new LocalCluster(directory, spec).running(dev.quorate.testing.etcd.EtcdBinaries.V3_5);
+    }
+
+    /** Half of etcd's usual election timeout. The heartbeat stays as it is, because more of them would cost CPU time. */
+    private static ConfigurationSpec quickElections() {
+        ConfigurationSpec usual = ConfigurationSpec.DEFAULT;
+        return new ConfigurationSpec(
+                usual.form(),
+                usual.file(),
+                usual.dataDirectory(),
+                usual.ports(),
+                usual.listening(),
+                usual.advertising(),
+                usual.tls(),
+                Map.of(Setting.ELECTION_TIMEOUT, "500"));
     }
 
     /** With etcd {@code version} from the cache. */
