@@ -125,7 +125,7 @@ public final class ClusterStatus {
                         uptimes(metrics),
                         cluster.map(backups)
                                 .orElse(KnownBackups.NONE)
-                                .with(continuous.progress(continuous.known().all(), clock)),
+                                .with(continuous.progress(state.clusterId(), clock)),
                         diagnosis.of(state, quotas, asked));
             }
         };
