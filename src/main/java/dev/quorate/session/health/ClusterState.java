@@ -63,6 +63,11 @@ public record ClusterState(
         return new ClusterState(clusterId, members, decides, strangers, ids, writesHang);
     }
 
+    /** The same cluster after a write of its leader has succeeded, which proves the quorum. */
+    ClusterState writingWith(List<MemberState> checked) {
+        return new ClusterState(clusterId, checked, Optional.of(true), strangers, heard, writesHang);
+    }
+
     ClusterState withHangingWrites() {
         return new ClusterState(clusterId, members, decides, strangers, heard, true);
     }

@@ -3,6 +3,9 @@ package dev.quorate.session.health;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.FairStopwatch;
 import dev.quorate.session.EndpointQuery;
@@ -13,7 +16,8 @@ import java.util.Optional;
 
 /**
  * Finds a leader that answers reads but completes no write, as with a disk that hangs or a log that ends before its database. It
- * asks for the alarms: etcd sends that request through its log like a write, and it changes no key.
+ * asks for the alarms: etcd sends that request through its log like a write, and it changes no key. It asks the followers
+ * too, because a follower whose messages do not reach the leader still receives heartbeats and reports itself healthy.
  */
 public final class WriteProbe {
 
@@ -28,7 +32,25 @@ public final class WriteProbe {
             return result;
         }
         Optional<MemberState> leader = leaderToTry(state);
-        return leader.isPresent() && hangs(leader.get(), client) ? state.withHangingWrites() : state;
+        if (leader.isEmpty()) {
+            return state;
+        }
+        if (hangs(leader.get(), client)) {
+            return state.withHangingWrites();
+        }
+        List<MemberState> members = new ParallelWork(state.members().size())
+                .all(
+                        state.members(),
+                        member -> member.role() == Role.FOLLOWER && hangs(member, client) ? stalled(member) : member);
+        return members.equals(state.members()) ? state : state.writingWith(members);
+    }
+
+    private static MemberState stalled(MemberState follower) {
+        Failure failure = Failure.of(
+                ExitCode.BAD_CONNECTION,
+                "it reports its status, but a write through it did not complete within " + PATIENCE.toSeconds() + "s");
+        return new MemberState(
+                follower.member(), follower.endpoint(), Optional.empty(), Optional.of(failure), follower.latency());
     }
 
     /** The leader, if it answers and has a quorum. Otherwise a write would show nothing new. */
@@ -36,10 +58,10 @@ public final class WriteProbe {
         return state.leader().filter(member -> state.quorum() && member.role() == Role.LEADER);
     }
 
-    /** An election drops requests too, so it counts only if the member still leads in the same term. */
-    private static boolean hangs(MemberState leader, EtcdClient client) throws InterruptedException {
-        List<Endpoint> only = List.of(leader.endpoint().orElseThrow());
-        EndpointStatus before = leader.status().orElseThrow();
+    /** An election drops requests too, so it counts only if the member still has the same leader in the same term. */
+    private static boolean hangs(MemberState member, EtcdClient client) throws InterruptedException {
+        List<Endpoint> only = List.of(member.endpoint().orElseThrow());
+        EndpointStatus before = member.status().orElseThrow();
         FairStopwatch watch = FairStopwatch.start();
         for (Duration left = PATIENCE; left.isPositive(); left = PATIENCE.minus(watch.elapsed())) {
             Reply<?> reply = EndpointQuery.ask(
