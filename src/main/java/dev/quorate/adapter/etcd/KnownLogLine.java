@@ -52,6 +52,14 @@ public record KnownLogLine(String releases, String text, String cause, Repair re
         return all().stream().filter(line -> message.contains(line.text())).findFirst();
     }
 
+    public boolean reportsFullDisk() {
+        return text.equals("no space left on device");
+    }
+
+    public boolean reportsUsedPort() {
+        return text.equals("address already in use");
+    }
+
     private static KnownLogLine parse(String line) {
         List<String> cells = Arrays.stream(line.split("\\|")).map(String::strip).toList();
         if (cells.size() != 5) {

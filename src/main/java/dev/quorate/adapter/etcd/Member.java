@@ -1,6 +1,7 @@
 package dev.quorate.adapter.etcd;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A member as the cluster's member list describes it.
@@ -16,6 +17,15 @@ public record Member(long id, String name, List<String> peerUrls, List<String> c
 
     public boolean started() {
         return !name.isEmpty();
+    }
+
+    /** Describes its client URL if that is a wildcard address, which is valid only for listening. */
+    public Optional<String> wildcardClientUrl() {
+        return clientUrls.stream()
+                .filter(url -> url.matches("(?i)https?://(0\\.0\\.0\\.0|\\[[0:]+])(:\\d+)?/?"))
+                .findFirst()
+                .map(url ->
+                        "it advertises " + url + ", so clients that use the member list connect to their own machine");
     }
 
     /** The id as etcd prints it: hexadecimal, not padded. */

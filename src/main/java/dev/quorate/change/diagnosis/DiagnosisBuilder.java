@@ -75,6 +75,7 @@ final class DiagnosisBuilder {
         advice = AdviceOrder.of(
                 switch (verdict.placement()) {
                     case AFTER -> afterSteps(verdict.advice());
+                    case BEFORE -> beforeSteps(verdict.advice());
                     case ALTERNATIVE -> concat(advice, except(verdict.advice(), advice));
                     case FIRST -> concat(verdict.advice(), except(advice, verdict.advice()));
                     case INSTEAD, BEFORE_QUORUM -> verdict.advice();
@@ -91,6 +92,16 @@ final class DiagnosisBuilder {
     private List<Advice> afterSteps(List<Advice> more) {
         List<Advice> steps = AdviceOrder.next(advice);
         return concat(Advice.inOrder(concat(steps, more)), advice.subList(steps.size(), advice.size()));
+    }
+
+    private List<Advice> beforeSteps(List<Advice> first) {
+        List<Advice> rest = new ArrayList<>(advice);
+        rest.removeIf(
+                step -> step.action().seeksCause() || first.stream().anyMatch(own -> own.action() == step.action()));
+        if (!rest.isEmpty()) {
+            rest.set(0, rest.getFirst().further(true));
+        }
+        return concat(first, rest);
     }
 
     private static List<Advice> except(List<Advice> advice, List<Advice> others) {

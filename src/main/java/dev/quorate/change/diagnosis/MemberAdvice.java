@@ -64,7 +64,7 @@ record MemberAdvice(ClusterEvidence evidence) {
         return evidence.advise(
                         Action.REMOVE_MEMBER,
                         name,
-                        unstarted ? "it was added and has never started" : "removes it from the cluster")
+                        unstarted ? "it was added, but has not joined" : "removes it from the cluster")
                 .onlyIf(Precondition.Kind.MEMBER_GONE, name);
     }
 

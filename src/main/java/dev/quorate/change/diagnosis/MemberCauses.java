@@ -4,7 +4,9 @@ import dev.quorate.change.evidence.ClusterEvidence;
 import dev.quorate.change.evidence.HostEvidence;
 import dev.quorate.change.evidence.MemberEvidence;
 import dev.quorate.change.evidence.MemberFindings;
+import dev.quorate.change.node.LogReason;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.session.health.Cause;
 import dev.quorate.session.health.Cause.Kind;
 import java.util.ArrayList;
@@ -41,14 +43,46 @@ final class MemberCauses {
         if (member.diskFull()) {
             causes.add(Cause.fact(Kind.DISK_FULL, name, "its disk is full"));
         }
-        member.host()
-                .filter(HostEvidence::clockWrong)
-                .ifPresent(host -> causes.add(Cause.fact(
-                        Kind.CLOCK_WRONG,
-                        name,
-                        "its clock is wrong by " + host.ahead().toSeconds() + " s")));
+        member.host().ifPresent(host -> causes.addAll(of(name, host)));
+        member.state()
+                .flatMap(state -> state.member().wildcardClientUrl())
+                .ifPresent(text -> causes.add(Cause.fact(Kind.WILDCARD_URL, name, text)));
         member.findings().ifPresent(found -> causes.addAll(of(name, found)));
-        member.known().ifPresent(line -> causes.add(Cause.fact(Kind.LOG_ENTRY, name, line.cause())));
+        causes.addAll(fromLog(member));
+        return causes;
+    }
+
+    private static List<Cause> of(String name, HostEvidence host) {
+        List<Cause> causes = new ArrayList<>();
+        host.strayFiles().finding().ifPresent(text -> causes.add(Cause.fact(Kind.STRAY_FILES, name, text)));
+        if (host.clockWrong()) {
+            String direction = host.ahead().isNegative() ? "behind" : "ahead of";
+            String text = "its clock is %d s %s the clock of this machine"
+                    .formatted(host.ahead().abs().toSeconds(), direction);
+            causes.add(Cause.fact(Kind.CLOCK_WRONG, name, text));
+        }
+        return causes;
+    }
+
+    /** That the log has a line is a fact. What the line means, and whether that is still so, is a guess. */
+    private static List<Cause> fromLog(MemberEvidence member) {
+        String name = member.name();
+        String line = member.findings().map(MemberFindings::reason).orElse("");
+        if (line.isEmpty()) {
+            return List.of();
+        }
+        if (LogReason.isRefusedSetting(line)) {
+            return List.of(Cause.fact(Kind.SETTING_REFUSED, name, "etcd refused a setting at its last start: " + line));
+        }
+        String now = member.diskWasFull()
+                ? " (its disk has %s free now)"
+                        .formatted(ByteSize.text(member.host().orElseThrow().free()))
+                : "";
+        List<Cause> causes =
+                new ArrayList<>(List.of(Cause.fact(Kind.LOG_ENTRY, name, "its log ends with: " + line + now)));
+        member.known()
+                .filter(known -> !(known.reportsFullDisk() && member.diskFull()))
+                .ifPresent(known -> causes.add(Cause.guess(Kind.LOG_ENTRY, name, known.cause())));
         return causes;
     }
 
@@ -67,8 +101,9 @@ final class MemberCauses {
         if (found.installation().version().isEmpty()) {
             causes.add(Cause.fact(Kind.PROGRAM_MISSING, name, "its etcd program is missing or does not run"));
         }
-        if (!found.reason().isEmpty()) {
-            causes.add(Cause.fact(Kind.LOG_ENTRY, name, "its log ends with: " + found.reason()));
+        if (found.installation().ownerRepair().isPresent()) {
+            causes.add(
+                    Cause.fact(Kind.WRONG_OWNER, name, "some of its data does not belong to the user that runs etcd"));
         }
         if (!found.differences().isEmpty()) {
             causes.add(Cause.fact(

@@ -123,9 +123,15 @@ final class QuorumRules {
     }
 
     private static Optional<Verdict> withoutLeader(ClusterEvidence evidence) {
-        String why =
-                "as a rule, members do not reach each other's peer port, or a clock or a peer certificate is wrong: etcd's log says which";
-        return Verdict.of(ClusterCondition.LEADERLESS, new MemberAdvice(evidence).readLogs(List.of(), why));
+        var members = new MemberAdvice(evidence);
+        if (!evidence.hosts()) {
+            return Verdict.of(
+                    ClusterCondition.LEADERLESS,
+                    members.checkHosts(),
+                    members.readLogs(List.of(), "read etcd's log on the hosts"));
+        }
+        return Verdict.of(
+                ClusterCondition.LEADERLESS, members.readLogs(List.of(), "shows why the members elect no leader"));
     }
 
     static Optional<Verdict> wrongOwner(ClusterEvidence evidence) {

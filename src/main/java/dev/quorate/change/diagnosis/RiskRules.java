@@ -43,12 +43,15 @@ final class RiskRules {
             return Optional.empty();
         }
         return Verdict.of(
-                ClusterCondition.CLOCK_WRONG,
-                wrong.stream()
-                        .map(name -> Cause.fact(
-                                Cause.Kind.CLOCK_WRONG, name, "certificates and leases do not work with its clock"))
-                        .toList(),
-                List.of(evidence.advise(Action.CORRECT_CLOCK, wrong)));
+                        ClusterCondition.CLOCK_WRONG,
+                        wrong.stream()
+                                .map(name -> Cause.fact(
+                                        Cause.Kind.CLOCK_WRONG,
+                                        name,
+                                        "certificates and leases do not work with its clock"))
+                                .toList(),
+                        List.of(evidence.advise(Action.CORRECT_CLOCK, wrong)))
+                .map(verdict -> verdict.placed(Verdict.Placement.BEFORE));
     }
 
     /** No fault was found, but a check that could have found one has failed. */

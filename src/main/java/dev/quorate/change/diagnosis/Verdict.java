@@ -25,6 +25,8 @@ record Verdict(
     enum Placement {
         /** It follows the steps so far. */
         AFTER,
+        /** The steps so far fail until it is done, so they follow it. Steps that only search for a cause are dropped. */
+        BEFORE,
         /** It is an alternative to the advice so far. */
         ALTERNATIVE,
         /** The advice so far becomes its alternative. */

@@ -57,7 +57,8 @@ public record ClusterEvidence(
         Optional<UnfinishedRecovery> recovery,
         KubernetesEvidence kubernetes,
         LocalRecords records,
-        Inquiry inquiry) {
+        Inquiry inquiry,
+        PeerNetwork peers) {
 
     /** Of these, nothing shows that the member is down. */
     private static final Set<MemberCondition> UNANSWERED =
@@ -105,7 +106,8 @@ public record ClusterEvidence(
                 Optional.empty(),
                 KubernetesEvidence.NONE,
                 records,
-                Inquiry.ENDPOINTS_ONLY);
+                Inquiry.ENDPOINTS_ONLY,
+                PeerNetwork.NONE);
     }
 
     public ClusterEvidence with(LocalRecords other) {
@@ -129,7 +131,8 @@ public record ClusterEvidence(
                 recovery,
                 kubernetes,
                 other,
-                inquiry);
+                inquiry,
+                peers);
     }
 
     /** Whether everything within reach was checked, as {@code recover} does. */
@@ -160,6 +163,12 @@ public record ClusterEvidence(
     /** The names of the members that are in {@code condition}. */
     public List<String> names(MemberCondition condition) {
         return MemberEvidence.names(members(each -> each == condition));
+    }
+
+    /** The names of the members that answer at their client port. */
+    public List<String> answering() {
+        return MemberEvidence.names(
+                members.stream().filter(MemberEvidence::answers).toList());
     }
 
     /** Why etcd refuses this user. Empty if too few members run, because no login works without a quorum. */

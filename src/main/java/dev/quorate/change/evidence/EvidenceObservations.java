@@ -11,6 +11,7 @@ import dev.quorate.session.health.QuotaUse;
 import dev.quorate.session.health.UncomparedMember;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,6 +24,8 @@ public record EvidenceObservations(ClusterEvidence evidence) {
         List<Observation> all = new ArrayList<>(hashes());
         if (evidence.hosts()) {
             evidence.members().forEach(member -> all.addAll(host(member)));
+            all.addAll(evidence.peers().observations(evidence.answering()));
+            evidence.members().forEach(member -> strayFiles(member).ifPresent(all::add));
         } else {
             all.addAll(withoutHost(subject -> Observation.skipped(
                     subject, "", evidence.examined() ? "the hosts are not known" : ENDPOINTS_ONLY)));
@@ -101,8 +104,19 @@ public record EvidenceObservations(ClusterEvidence evidence) {
                         : Observation.unknown(Subject.HOST_FILES, name, unread));
     }
 
+    private static Optional<Observation> strayFiles(MemberEvidence member) {
+        return member.host()
+                .map(HostEvidence::strayFiles)
+                .map(files -> files.failure()
+                        .map(reason -> Observation.unknown(Subject.STRAY_FILES, member.name(), reason))
+                        .orElseGet(() -> Observation.of(
+                                Subject.STRAY_FILES,
+                                member.name(),
+                                files.sizes().isEmpty())));
+    }
+
     private static List<Observation> withoutHost(Function<Subject, Observation> observation) {
-        return Stream.of(Subject.FREE_SPACE, Subject.CLOCK, Subject.HOST_FILES)
+        return Stream.of(Subject.FREE_SPACE, Subject.CLOCK, Subject.HOST_FILES, Subject.PEER_CONNECTIONS)
                 .map(observation)
                 .toList();
     }

@@ -68,7 +68,7 @@ public record MemberEvidence(
         return runs ? MemberCondition.RUNS : MemberCondition.STOPPED;
     }
 
-    private boolean answers() {
+    boolean answers() {
         return state.flatMap(MemberState::status).isPresent();
     }
 
@@ -82,11 +82,30 @@ public record MemberEvidence(
         return findings.flatMap(MemberFindings::data);
     }
 
-    /** What is known of the reason why its process ended. */
+    /** What its last log line means. Empty if that line reports a fault that was checked now and is gone. */
     public Optional<KnownLogLine> known() {
-        return findings.map(MemberFindings::reason)
-                .filter(reason -> !reason.isEmpty())
-                .flatMap(KnownLogLine::in);
+        return lastLine().filter(line -> !isGone(line));
+    }
+
+    /** Whether it stopped on a full disk that has room again. */
+    public boolean diskWasFull() {
+        return lastLine()
+                .filter(KnownLogLine::reportsFullDisk)
+                .filter(this::isGone)
+                .isPresent();
+    }
+
+    private Optional<KnownLogLine> lastLine() {
+        return findings.flatMap(found -> KnownLogLine.in(found.reason()));
+    }
+
+    private boolean isGone(KnownLogLine line) {
+        if (line.reportsFullDisk()) {
+            return host.filter(HostEvidence::knowsFree).isPresent() && !diskFull();
+        }
+        return line.reportsUsedPort()
+                && findings.stream()
+                        .allMatch(found -> found.installation().portHolders().isEmpty());
     }
 
     /** Whether its configuration or unit is not as the cluster file wants it. */

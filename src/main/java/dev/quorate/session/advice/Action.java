@@ -46,6 +46,7 @@ public enum Action {
             "", "make room on the hosts of {members}: etcd ends when it cannot begin the next file of its log"),
     REPAIR_NETWORK(
             "", "repair the network or firewall between {0} and {1}; members then catch up by themselves, and {loss}"),
+    REPAIR_NAMES("", "make {0} resolve on the hosts of {members} (DNS or /etc/hosts), then run recover again; {loss}"),
     CORRECT_CLOCK("", "correct the clock of {members}, for example with NTP"),
     MAKE_READABLE("", "make the files of {members} readable, then run recover again"),
     FOLLOW_LOG_REMEDY("", "{0}"),
@@ -120,6 +121,11 @@ public enum Action {
     /** Whether it can be recommended although only the endpoints were asked. */
     public boolean endpointsSuffice() {
         return this == NAME_ENDPOINTS || this == RECOVER_SPACE;
+    }
+
+    /** Whether it only helps to find out why members do not take part, and is not needed once a cause is known. */
+    public boolean seeksCause() {
+        return this == READ_LOGS || this == READ_LOGS_ON_HOST || this == DIAGNOSE_SLOWLY;
     }
 
     boolean isManual() {

@@ -203,7 +203,7 @@ public enum ClusterCondition {
             "",
             Outage.NO_QUORUM,
             null),
-    UNKNOWN("unknown", BLOCKER, "unknown: nothing answers", "all-lost", "", Outage.NO_ANSWER, null),
+    UNKNOWN("unknown", BLOCKER, "unknown: nothing answers", "", "", Outage.NO_ANSWER, null),
     ALMOST_FULL(
             "almost-full",
             BLOCKER,
@@ -220,6 +220,14 @@ public enum ClusterCondition {
             "CLOCK-WRONG",
             Outage.NONE,
             Subject.CLOCK),
+    PEER_UNREACHABLE(
+            "peer-unreachable",
+            WARNING,
+            "the cluster serves, but a member cannot connect to another one",
+            "network-split",
+            "",
+            Outage.NONE,
+            null),
     UNVERIFIED(
             "unverified",
             WARNING,

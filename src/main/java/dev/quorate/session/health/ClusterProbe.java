@@ -272,7 +272,8 @@ public final class ClusterProbe {
     }
 
     private static MemberState unasked(Member member) {
-        Failure failure = Failure.of(ExitCode.BAD_CONNECTION, "it has never started");
+        Failure failure = Failure.of(
+                ExitCode.BAD_CONNECTION, "it has not joined the cluster yet, so its client URL is not known");
         return new MemberState(member, Optional.empty(), Optional.empty(), Optional.of(failure), Duration.ZERO);
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The state of one member, as one check found it.
  *
- * @param endpoint at which it was asked; empty if it has never started
+ * @param endpoint at which it was asked; empty if it has not published a client URL yet
  * @param status its answer, if there was one
  * @param failure why it did not answer
  * @param latency of its answer

@@ -20,6 +20,8 @@ public record Observation(Subject subject, String member, Answer answer, String 
         FREE_SPACE("free disk space", true),
         CLOCK("clock", true),
         HOST_FILES("files on the host", true),
+        PEER_CONNECTIONS("peer names and ports", false),
+        STRAY_FILES("stray files", false),
         DISK_SPEED("disk speed", false),
         QUOTA("database quota", false),
         DELETIONS("recent mass deletions", false),

@@ -9,7 +9,7 @@ public enum Role {
     LEADERLESS("no leader"),
     /** Not a member, but a gRPC proxy to one that knows a leader. */
     PROXY("proxy"),
-    /** It is in the member list but has never started. */
+    /** It is in the member list but has not joined yet. Its process may be running. */
     UNSTARTED("not started"),
     UNREACHABLE("unreachable");
 

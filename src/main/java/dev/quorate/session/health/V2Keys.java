@@ -1,12 +1,18 @@
 package dev.quorate.session.health;
 
+import dev.quorate.adapter.document.JsonReader;
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.Reply;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The keys that clients such as Patroni keep in etcd's v2 store. They are not in the database, so no snapshot contains them.
@@ -23,9 +29,6 @@ public record V2Keys(List<String> topLevel, Optional<String> failure) {
 
     private static final EtcdVersion FIRST_WITHOUT_V2 = new EtcdVersion(3, 6, 0);
     private static final int KEYS_SHOWN = 3;
-
-    /** Cannot match inside a value, where JSON escapes the quotation marks. */
-    private static final Pattern KEY = Pattern.compile("[{,]\"key\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
     public V2Keys {
         topLevel = List.copyOf(topLevel);
@@ -47,14 +50,38 @@ public record V2Keys(List<String> topLevel, Optional<String> failure) {
         }
     }
 
+    /** Asks every member that answers, because the v2 API can be enabled on only some of them. */
+    public static V2Keys of(EtcdClient client, ClusterState state, Duration timeout) throws InterruptedException {
+        List<Endpoint> answering = state.members().stream()
+                .filter(member -> member.status().isPresent())
+                .flatMap(member -> member.endpoint().stream())
+                .toList();
+        V2Keys result = NONE;
+        for (Reply<V2Keys> reply : EndpointQuery.ask(answering, timeout, endpoint -> at(client, endpoint))) {
+            V2Keys found = reply.value()
+                    .orElseGet(() -> new V2Keys(List.of(), reply.failure().map(Failure::what)));
+            if (!found.topLevel().isEmpty()) {
+                return found;
+            }
+            result = found.failure().isPresent() ? found : result;
+        }
+        return result;
+    }
+
     /** The warning for a snapshot that was saved from {@code endpoint}; empty unless v2 keys were found there. */
     public static Optional<String> warning(EtcdClient client, Endpoint endpoint) {
         return at(client, endpoint).finding().map(finding -> finding + "; " + REMEDY);
     }
 
     static V2Keys parse(String listing) {
-        return new V2Keys(
-                KEY.matcher(listing).results().map(key -> key.group(1)).toList(), Optional.empty());
+        List<PlainValue> answers = JsonReader.values(
+                listing,
+                fault -> OperatorException.of(ExitCode.ERROR, "the answer is not JSON: " + fault.description()));
+        List<String> keys = answers.stream()
+                .flatMap(answer -> answer.get("node").get("nodes").items().stream())
+                .map(node -> node.text("key"))
+                .toList();
+        return new V2Keys(keys, Optional.empty());
     }
 
     /** Describes the keys; empty if none were found. */

@@ -179,8 +179,8 @@ final class EndpointProbe {
 
     private static EndpointProblem frozen() {
         return new EndpointProblem(
-                "it accepts connections but does not answer: the process hangs",
-                "etcd there is paused, overloaded, or waiting for a quorum since its start; run recover to find out",
+                "it accepts connections but does not answer",
+                "etcd there may be paused, overloaded, or waiting for a quorum since its start; run recover to find out",
                 EndpointProblem.Kind.UNANSWERED);
     }
 

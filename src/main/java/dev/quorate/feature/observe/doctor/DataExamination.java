@@ -13,6 +13,7 @@ import dev.quorate.session.health.LeaseCount;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.SizeLog;
+import dev.quorate.session.health.V2Keys;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +49,7 @@ record DataExamination(
                 leases,
                 sizes.of(state.clusterId()),
                 sessions.current().cluster().flatMap(snapshots).map(LastSnapshot::saved),
-                backups.progress(state.clusterId(), clock));
+                backups.progress(state.clusterId(), clock),
+                V2Keys.of(client, state, deadline));
     }
 }

@@ -16,6 +16,7 @@ import dev.quorate.change.evidence.KubernetesEvidence;
 import dev.quorate.change.evidence.LocalRecords;
 import dev.quorate.change.evidence.MemberEvidence;
 import dev.quorate.change.evidence.MemberFindings;
+import dev.quorate.change.evidence.PeerNetwork;
 import dev.quorate.change.evidence.UnfinishedRecovery;
 import dev.quorate.change.home.ClusterHome;
 import dev.quorate.change.home.KnownCluster;
@@ -88,7 +89,10 @@ final class EvidenceCollector {
 
     /** What the hosts say about the whole cluster. */
     private record OnHosts(
-            Optional<UnfinishedRecovery> recovery, ClusterHistory history, KubernetesEvidence kubernetes) {}
+            Optional<UnfinishedRecovery> recovery,
+            ClusterHistory history,
+            KubernetesEvidence kubernetes,
+            PeerNetwork peers) {}
 
     ClusterEvidence of(AssessedCluster assessed) throws InterruptedException {
         if (assessed.known().isEmpty()) {
@@ -97,7 +101,11 @@ final class EvidenceCollector {
                     assessed,
                     endpoints,
                     unhosted(endpoints),
-                    new OnHosts(Optional.empty(), ClusterHistory.NONE, KubernetesEvidence.NONE));
+                    new OnHosts(
+                            Optional.empty(),
+                            ClusterHistory.NONE,
+                            KubernetesEvidence.NONE,
+                            PeerProbes.fromHere(assessed, endpoints)));
         }
         KnownCluster cluster = assessed.known().get();
         try (Hosts open = hosts.open(cluster.spec())) {
@@ -170,7 +178,8 @@ final class EvidenceCollector {
         return new OnHosts(
                 RecoveryProgress.unfinished(cluster, answering, clock),
                 ClusterHistory.of(cluster, assessed.unknown().isEmpty(), layouts, answering),
-                new KubernetesProbe(clock, working).of(cluster.spec(), answering));
+                new KubernetesProbe(clock, working).of(cluster.spec(), answering),
+                PeerProbes.between(answering, working));
     }
 
     /** A host that accepts connections is slow, not gone, and its member must not be given up. */
@@ -308,7 +317,8 @@ final class EvidenceCollector {
                 found.recovery(),
                 found.kubernetes(),
                 records(assessed, endpoints),
-                new Inquiry(true, assessed.settings().timeouts().command()));
+                new Inquiry(true, assessed.settings().timeouts().command()),
+                found.peers());
     }
 
     /** Searching verifies whole snapshots, so it is done only if data may be lost. */

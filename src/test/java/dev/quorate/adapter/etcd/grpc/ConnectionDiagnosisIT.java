@@ -89,7 +89,7 @@ final class ConnectionDiagnosisIT {
 
             Failure failure = attempt(EtcdSettings.Tls.NONE, frozen.endpoints().getFirst());
 
-            assertThat(failure.what()).endsWith("it accepts connections but does not answer: the process hangs");
+            assertThat(failure.what()).endsWith("it accepts connections but does not answer");
         }
     }
 

@@ -129,7 +129,7 @@ final class FailoverIT {
 
             assertThatThrownBy(() -> hasty.membership().list(false))
                     .isInstanceOf(OperatorException.class)
-                    .hasMessageContaining("the process hangs");
+                    .hasMessageContaining("it accepts connections but does not answer");
             runSoon(() -> hasty.membership().list(false));
         } finally {
             etcd.server(0).thaw();

@@ -69,7 +69,7 @@ class MuteServerIT {
         assertThat(result.status()).isEqualTo(2);
         assertThat(result.error().getFirst())
                 .containsAnyOf(
-                        "it accepts connections but does not answer: the process hangs",
+                        "it accepts connections but does not answer",
                         "within 5s: it accepts connections and answers no call");
     }
 
@@ -83,7 +83,8 @@ class MuteServerIT {
 
         assertThat(result.status()).isEqualTo(2);
         assertThat(result.error().getFirst())
-                .containsAnyOf("does not answer: the process hangs", "sent nothing for 2s, though it is connected");
+                .containsAnyOf(
+                        "accepts connections but does not answer", "sent nothing for 2s, though it is connected");
         assertThat(file).doesNotExist();
     }
 

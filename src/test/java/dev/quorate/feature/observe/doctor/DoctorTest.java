@@ -14,6 +14,7 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.change.evidence.HostEvidence;
+import dev.quorate.change.evidence.StrayFiles;
 import dev.quorate.change.hosts.HostReply;
 import dev.quorate.change.schedule.ScheduleStatus;
 import dev.quorate.feature.observe.doctor.check.CheckOutcome;
@@ -272,7 +273,11 @@ class DoctorTest {
         var schedule = new ScheduleStatus(
                 Duration.ofHours(1), "/backups", "", true, 3, Optional.of(Duration.ofHours(5)), "ok", false);
         var host = new HostReading(
-                Optional.of(new HostEvidence(ServiceStatus.State.RUNNING, 20_000_000L, Duration.ofSeconds(-90))),
+                Optional.of(new HostEvidence(
+                        ServiceStatus.State.RUNNING,
+                        20_000_000L,
+                        Duration.ofSeconds(-90),
+                        new StrayFiles(Map.of("/data/core", 90_000_000L), Optional.empty()))),
                 List.of("etcd3"),
                 List.of(),
                 Map.of(),
@@ -285,7 +290,8 @@ class DoctorTest {
                 .containsExactly(
                         "blocker etcd1: only 20 MB are free on its disk, it needs 268 MB",
                         "blocker etcd1: the clock of etcd1 is 90s behind",
-                        "warning etcd1: snapshot schedule: the newest snapshot is 5h old");
+                        "warning etcd1: snapshot schedule: the newest snapshot is 5h old",
+                        "warning etcd1: files that are not part of etcd's data take 90 MB in its data directory: /data/core (90 MB)");
     }
 
     @Test

@@ -29,7 +29,10 @@ import dev.quorate.change.evidence.LocalRecords;
 import dev.quorate.change.evidence.MassDeletion;
 import dev.quorate.change.evidence.MemberEvidence;
 import dev.quorate.change.evidence.MemberFindings;
+import dev.quorate.change.evidence.PeerLink;
+import dev.quorate.change.evidence.PeerNetwork;
 import dev.quorate.change.evidence.ServingEvidence;
+import dev.quorate.change.evidence.StrayFiles;
 import dev.quorate.change.evidence.UnfinishedRecovery;
 import dev.quorate.change.evidence.UnknownCluster;
 import dev.quorate.change.journal.LastSnapshot;
@@ -75,6 +78,7 @@ final class BrokenCluster {
     private ServingEvidence serving = ServingEvidence.NONE;
     private ClusterHistory history = ClusterHistory.NONE;
     private Optional<Boolean> decides = Optional.empty();
+    private PeerNetwork peers = PeerNetwork.NONE;
     private boolean hosts = true;
     private boolean created = true;
 
@@ -178,7 +182,10 @@ final class BrokenCluster {
 
     BrokenCluster servingAhead(Duration time) {
         return add(
-                Optional.of(status(1)), Optional.of(new HostEvidence(State.RUNNING, ROOM, time)), "", Optional.empty());
+                Optional.of(status(1)),
+                Optional.of(new HostEvidence(State.RUNNING, ROOM, time, StrayFiles.NONE)),
+                "",
+                Optional.empty());
     }
 
     BrokenCluster servingOnFullDisk() {
@@ -315,6 +322,11 @@ final class BrokenCluster {
         return this;
     }
 
+    BrokenCluster with(PeerLink... links) {
+        peers = new PeerNetwork(List.of(links));
+        return this;
+    }
+
     BrokenCluster after(Duration timeout) {
         waited = timeout;
         return this;
@@ -353,7 +365,8 @@ final class BrokenCluster {
                 recovery,
                 kubernetes,
                 LocalRecords.NONE,
-                new Inquiry(true, waited));
+                new Inquiry(true, waited),
+                peers);
     }
 
     Assessment assessment() {

@@ -43,7 +43,7 @@ class ClusterAdviceTest {
                 .diagnosis();
 
         assertThat(found.severity()).isEqualTo(Severity.BLOCKER);
-        assertThat(found.next()).isEqualTo("cluster up prod, then correct the clock of etcd2, for example with NTP");
+        assertThat(found.next()).isEqualTo("correct the clock of etcd2, for example with NTP, then cluster up prod");
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.quorate.change.evidence.KubernetesEvidence;
 import dev.quorate.change.evidence.MemberEvidence;
 import dev.quorate.change.evidence.MemberFindings;
 import dev.quorate.change.evidence.MemberInstallation;
+import dev.quorate.change.evidence.StrayFiles;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogEnd;
 import dev.quorate.format.datadir.LogPosition;
@@ -60,7 +61,7 @@ final class MemberFixtures {
     }
 
     static HostEvidence host(State service, long free) {
-        return new HostEvidence(service, free, Duration.ZERO);
+        return new HostEvidence(service, free, Duration.ZERO, StrayFiles.NONE);
     }
 
     static MemberFindings findings(Optional<DataDirectory> data, String reason, List<String> differences) {

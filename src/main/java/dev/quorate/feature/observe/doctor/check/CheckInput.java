@@ -22,9 +22,11 @@ enum CheckInput {
     SERVED_CERTIFICATE,
     HASHES,
     LEASES,
+    V2_KEYS,
     HOST,
     CLOCK,
     FREE_SPACE,
+    DATA_FILES,
     HOST_FILES,
     /** The snapshot schedules, which matter only if no recent backup is known without them. */
     SCHEDULES;
@@ -46,6 +48,14 @@ enum CheckInput {
                 cluster.data().leases().isPresent()
                         ? List.of()
                         : List.of(CheckGap.unknown("", "the leases cannot be listed"));
+            case V2_KEYS ->
+                cluster.data()
+                        .v2Keys()
+                        .failure()
+                        .map(reason -> List.of(CheckGap.unknown("", reason)))
+                        .orElseGet(() -> MEMBERS.gaps(cluster));
+            case DATA_FILES ->
+                hosts(cluster, host -> host.strayFiles().failure().isEmpty(), "data directory cannot be listed");
             case HOST -> hosts(cluster, _ -> true, "");
             case CLOCK -> hosts(cluster, host -> host.evidence().isPresent(), "clock cannot be read");
             case FREE_SPACE -> hosts(cluster, host -> host.free().isPresent(), "free disk space cannot be read");

@@ -1,6 +1,7 @@
 package dev.quorate.feature.observe.doctor.check;
 
 import static dev.quorate.feature.observe.doctor.check.CheckInput.CLOCK;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.DATA_FILES;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.FREE_SPACE;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.HOST;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.HOST_FILES;
@@ -13,6 +14,7 @@ import static dev.quorate.feature.observe.doctor.check.CheckInput.REQUEST_METRIC
 import static dev.quorate.feature.observe.doctor.check.CheckInput.SCHEDULES;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.SERVED_CERTIFICATE;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.STATUS;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.V2_KEYS;
 
 import dev.quorate.change.diagnosis.Assessment;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
@@ -43,6 +45,7 @@ public final class DoctorChecks {
             row("cluster-id", "members", new ClusterIdCheck(), STATUS),
             row("member-list", "members", new MemberListCheck(), OWN_MEMBER_LIST),
             row("unstarted-member", "members", new UnstartedMemberCheck(), MEMBERS),
+            row("wildcard-client-url", "members", new WildcardUrlCheck(), MEMBERS),
             row("learner", "members", new LearnerCheck(), MEMBERS),
             row("even-voters", "members", new EvenVotersCheck(), MEMBERS),
             row("not-ready", "members", new ReadinessCheck(), STATUS),
@@ -53,6 +56,7 @@ public final class DoctorChecks {
             row("no-backup", "backups", new MissingBackupCheck(), SCHEDULES),
             row("backup-age", "backups", new BackupAgeCheck(), SCHEDULES),
             row("continuous-backup", "backups", new ContinuousBackupCheck()),
+            row("v2-keys", "backups", new V2KeysCheck(), V2_KEYS),
             row("snapshot-schedule", "hosts", new SnapshotScheduleCheck(), HOST),
             row("unused-leases", "leases", new UnusedLeasesCheck(), LEASES),
             row("certificate-expiry", "certificates", new CertificateExpiryCheck(), SERVED_CERTIFICATE, HOST),
@@ -73,6 +77,7 @@ public final class DoctorChecks {
             row("host-unreachable", "hosts", new UncheckedHostCheck(), HOST),
             row("disk-space", "hosts", new DiskSpaceCheck(), FREE_SPACE, STATUS),
             row("host-clock", "hosts", new HostClockCheck(), CLOCK),
+            row("stray-files", "hosts", new StrayFilesCheck(), FREE_SPACE, DATA_FILES),
             row("peer-port", "hosts", new PeerPortCheck(), HOST, STATUS),
             row("force-new-cluster-flag", "hosts", new ForceFlagCheck(), HOST),
             row("empty-start", "hosts", new EmptyStartCheck(), HOST_FILES),

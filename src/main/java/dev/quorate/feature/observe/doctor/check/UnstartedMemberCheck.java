@@ -5,7 +5,7 @@ import dev.quorate.kernel.finding.Findings;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Role;
 
-/** Finds members that were added but have never started. */
+/** Finds members that were added but have not joined. Their process may be running. */
 final class UnstartedMemberCheck implements DoctorCheck {
 
     @Override
@@ -14,7 +14,7 @@ final class UnstartedMemberCheck implements DoctorCheck {
             if (member.role() == Role.UNSTARTED) {
                 findings.warning(
                         member.name(),
-                        "it was added at " + String.join(",", member.member().peerUrls()) + " and has never started",
+                        "it was added at " + String.join(",", member.member().peerUrls()) + ", but has not joined",
                         "recover");
             }
         }

@@ -4,6 +4,7 @@ import dev.quorate.change.backup.BackupProgress;
 import dev.quorate.session.health.LeaseCount;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.SizeLog;
+import dev.quorate.session.health.V2Keys;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,14 +21,15 @@ public record DataReadings(
         Optional<LeaseCount> leases,
         List<SizeLog.Entry> sizes,
         Optional<Instant> lastSnapshot,
-        List<BackupProgress> continuous) {
+        List<BackupProgress> continuous,
+        V2Keys v2Keys) {
 
-    /** Without a continuous backup. */
+    /** Without a continuous backup and without v2 keys. */
     public DataReadings(
             MemberHashes hashes,
             Optional<LeaseCount> leases,
             List<SizeLog.Entry> sizes,
             Optional<Instant> lastSnapshot) {
-        this(hashes, leases, sizes, lastSnapshot, List.of());
+        this(hashes, leases, sizes, lastSnapshot, List.of(), V2Keys.NONE);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.feature.observe.doctor.reading;
 
 import dev.quorate.change.evidence.HostEvidence;
+import dev.quorate.change.evidence.StrayFiles;
 import dev.quorate.change.schedule.ScheduleStatus;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -22,6 +23,10 @@ public record HostReading(
         List<String> forceFlagFiles,
         Map<Path, X509Certificate> certificates,
         Optional<ScheduleStatus> schedule) {
+
+    public StrayFiles strayFiles() {
+        return evidence.map(HostEvidence::strayFiles).orElse(StrayFiles.NONE);
+    }
 
     /** The free bytes on the disk of the data directory. */
     public Optional<Long> free() {

@@ -23,6 +23,8 @@ diagnosis:
       reason: "only the endpoints were asked; recover checks more"
     - subject: host-files
       reason: "only the endpoints were asked; recover checks more"
+    - subject: peer-connections
+      reason: "only the endpoints were asked; recover checks more"
 revision: 9
 advisory: "etcd 3.5.16, critical: a txn with a write and a get --rev of a compacted revision makes members differ for good, fixed in 3.7.0; 20 more: version --cluster"
 members:

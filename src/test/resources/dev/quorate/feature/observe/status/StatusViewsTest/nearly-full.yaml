@@ -23,6 +23,8 @@ diagnosis:
       reason: "only the endpoints were asked; recover checks more"
     - subject: host-files
       reason: "only the endpoints were asked; recover checks more"
+    - subject: peer-connections
+      reason: "only the endpoints were asked; recover checks more"
     - subject: quota
       member: etcd2
       reason: no metrics were available

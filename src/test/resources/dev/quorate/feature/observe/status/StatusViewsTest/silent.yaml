@@ -17,6 +17,8 @@ diagnosis:
       reason: "only the endpoints were asked; recover checks more"
     - subject: host-files
       reason: "only the endpoints were asked; recover checks more"
+    - subject: peer-connections
+      reason: "only the endpoints were asked; recover checks more"
 endpoints:
   - endpoint: https://10.0.0.1:2379
     role: unreachable

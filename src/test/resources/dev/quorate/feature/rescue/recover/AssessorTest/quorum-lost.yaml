@@ -78,6 +78,9 @@ diagnosis:
     - subject: host-files
       member: etcd3
       reason: the host does not answer
+    - subject: peer-connections
+      member: etcd3
+      reason: the host does not answer
     - subject: free-space
       member: etcd4
       reason: the host does not answer
@@ -87,6 +90,9 @@ diagnosis:
     - subject: host-files
       member: etcd4
       reason: the host does not answer
+    - subject: peer-connections
+      member: etcd4
+      reason: the host does not answer
     - subject: free-space
       member: etcd5
       reason: the host does not answer
@@ -94,6 +100,9 @@ diagnosis:
       member: etcd5
       reason: the host does not answer
     - subject: host-files
+      member: etcd5
+      reason: the host does not answer
+    - subject: peer-connections
       member: etcd5
       reason: the host does not answer
 members:

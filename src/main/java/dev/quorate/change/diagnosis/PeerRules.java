@@ -1,0 +1,98 @@
+package dev.quorate.change.diagnosis;
+
+import dev.quorate.change.evidence.ClusterEvidence;
+import dev.quorate.change.evidence.PeerLink;
+import dev.quorate.session.advice.Action;
+import dev.quorate.session.advice.Advice;
+import dev.quorate.session.health.Cause;
+import dev.quorate.session.health.ClusterCondition;
+import dev.quorate.session.health.Diagnosis;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Rules for members that cannot connect to each other. A cluster can go on serving with such a fault, because open connections
+ * survive and one direction is enough for most messages. Other repairs fail with it, so these steps come before them.
+ */
+final class PeerRules {
+
+    private PeerRules() {}
+
+    static Optional<Verdict> unresolvedNames(ClusterEvidence evidence, Diagnosis soFar) {
+        List<PeerLink> links = only(evidence.peers().unresolved(), PeerLink::fromMember);
+        List<String> hosts = distinct(links, PeerLink::from);
+        List<Cause> causes = new ArrayList<>();
+        for (String host : hosts) {
+            String names = text(
+                    only(links, link -> link.from().equals(host)),
+                    link -> link.url().host());
+            causes.add(
+                    Cause.fact(Cause.Kind.NAME_UNRESOLVED, host, "its host cannot resolve these peer names: " + names));
+        }
+        return verdict(
+                causes,
+                evidence.advise(
+                        Action.REPAIR_NAMES,
+                        hosts,
+                        text(links, link -> link.url().host())));
+    }
+
+    static Optional<Verdict> blockedPorts(ClusterEvidence evidence, Diagnosis soFar) {
+        List<PeerLink> links = only(evidence.peers().blocked(evidence.answering()), PeerLink::fromMember);
+        List<String> targets = distinct(links, PeerLink::to);
+        List<Cause> causes = new ArrayList<>();
+        for (String target : targets) {
+            List<PeerLink> own = only(links, link -> link.to().equals(target));
+            String text = "its peer URL %s cannot be reached from %s (%s)"
+                    .formatted(own.getFirst().url(), text(own, PeerLink::from), text(own, PeerLink::detail));
+            causes.add(Cause.fact(Cause.Kind.PEER_UNREACHABLE, target, text));
+        }
+        return verdict(
+                causes,
+                evidence.advise(
+                        Action.REPAIR_NETWORK,
+                        targets,
+                        text(links, PeerLink::from),
+                        text(links, link -> link.url().text())));
+    }
+
+    /** This machine may have other name servers and other firewall rules than the members, so these are guesses. */
+    static Optional<Verdict> seenFromHere(ClusterEvidence evidence, Diagnosis soFar) {
+        List<Cause> guesses = new ArrayList<>();
+        for (PeerLink link : only(evidence.peers().unresolved(), each -> !each.fromMember())) {
+            String text =
+                    "%s: its peer name %s does not resolve on this machine; check whether it resolves on the members' hosts"
+                            .formatted(link.to(), link.url().host());
+            guesses.add(new Cause(Cause.Kind.NAME_UNRESOLVED, link.to(), false, text));
+        }
+        for (PeerLink link : only(evidence.peers().blocked(evidence.answering()), each -> !each.fromMember())) {
+            String text = "%s: this machine cannot connect to its peer URL %s; check whether the other members can"
+                    .formatted(link.to(), link.url());
+            guesses.add(new Cause(Cause.Kind.PEER_UNREACHABLE, link.to(), false, text));
+        }
+        return guesses.isEmpty() ? Optional.empty() : Verdict.of(ClusterCondition.HEALTHY, guesses, List.of());
+    }
+
+    private static Optional<Verdict> verdict(List<Cause> causes, Advice repair) {
+        if (causes.isEmpty()) {
+            return Optional.empty();
+        }
+        return Verdict.of(ClusterCondition.PEER_UNREACHABLE, causes, List.of(repair))
+                .map(verdict -> verdict.placed(Verdict.Placement.BEFORE));
+    }
+
+    private static List<PeerLink> only(List<PeerLink> links, Predicate<PeerLink> wanted) {
+        return links.stream().filter(wanted).toList();
+    }
+
+    private static List<String> distinct(List<PeerLink> links, Function<PeerLink, String> part) {
+        return links.stream().map(part).distinct().sorted().toList();
+    }
+
+    private static String text(List<PeerLink> links, Function<PeerLink, String> part) {
+        return String.join(", ", distinct(links, part));
+    }
+}

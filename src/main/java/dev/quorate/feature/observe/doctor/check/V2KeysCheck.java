@@ -1,0 +1,14 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.session.health.V2Keys;
+
+/** Finds keys of the v2 API, which no snapshot contains. */
+final class V2KeysCheck implements DoctorCheck {
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        cluster.data().v2Keys().finding().ifPresent(text -> findings.warning(text, V2Keys.REMEDY));
+    }
+}

@@ -1,0 +1,21 @@
+package dev.quorate.feature.observe.doctor.check;
+
+import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.session.health.MemberState;
+
+/** Finds members that advertise 0.0.0.0 to clients. */
+final class WildcardUrlCheck implements DoctorCheck {
+
+    @Override
+    public void check(ExaminedCluster cluster, Findings findings) {
+        for (MemberState member : cluster.state().members()) {
+            member.member()
+                    .wildcardClientUrl()
+                    .ifPresent(text -> findings.warning(
+                            member.name(),
+                            text,
+                            "set advertise-client-urls to an address or name that clients can reach"));
+        }
+    }
+}
