@@ -15,6 +15,7 @@ import io.etcd.jetcd.options.PutOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -102,6 +103,19 @@ final class Clients implements AutoCloseable {
                         .Then(put)
                         .commit());
             }
+        }
+    }
+
+    /** Adds a learner that nobody starts. etcd refuses this until the members have been connected for five seconds. */
+    void addLearner() {
+        String scheme = lab.scenario().layout().tls() ? "https" : "http";
+        URI peer = URI.create("%s://%s:2390".formatted(scheme, lab.site().address("etcd1")));
+        try (var client = new IndependentClient(patient(lab.client("etcd1")))) {
+            Waits.await("etcd accepts a learner")
+                    .ignoreExceptions()
+                    .until(() -> client.call(etcd -> etcd.getClusterClient().addMember(List.of(peer), true))
+                            .getMember()
+                            .isLearner());
         }
     }
 

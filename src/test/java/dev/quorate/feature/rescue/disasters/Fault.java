@@ -26,10 +26,38 @@ record Fault(Kind kind, Part part, List<String> victims, boolean restarted, int 
         FULL_DISK,
         NEW_ADDRESS,
         EXPIRY,
-        KILLED_CONSOLE;
+        KILLED_CONSOLE,
+        UNRESOLVED_NAMES,
+        ONE_WAY_BLOCK,
+        CLOCK_SKEW,
+        WRONG_OWNER,
+        MISTYPED_SETTING,
+        LEARNER,
+        SLOW_HASH;
 
         boolean needsHosts() {
-            return this == PARTITION || this == FULL_DISK;
+            return switch (this) {
+                case PARTITION, FULL_DISK, UNRESOLVED_NAMES, ONE_WAY_BLOCK, CLOCK_SKEW, WRONG_OWNER -> true;
+                default -> false;
+            };
+        }
+
+        /** Whether it is a fault that is easily mistaken for another one, or overlooked. */
+        boolean misleads() {
+            return compareTo(UNRESOLVED_NAMES) >= 0;
+        }
+
+        /** Whether its victims are killed first. */
+        boolean kills() {
+            return switch (this) {
+                case KILL, HOST_GONE, HOST_BACK_LATER, NEW_ADDRESS -> true;
+                default -> changesFiles() || showsAtStart();
+            };
+        }
+
+        /** Whether it has an effect only when etcd starts. */
+        boolean showsAtStart() {
+            return this == UNRESOLVED_NAMES || this == WRONG_OWNER || this == MISTYPED_SETTING;
         }
 
         boolean changesFiles() {
@@ -51,7 +79,9 @@ record Fault(Kind kind, Part part, List<String> victims, boolean restarted, int 
     @Override
     public String toString() {
         String files = kind.changesFiles() ? " " + part : "";
-        String who = kind == Kind.KILLED_CONSOLE || kind == Kind.EXPIRY ? "" : " " + String.join("+", victims);
+        String who = kind == Kind.KILLED_CONSOLE || kind == Kind.EXPIRY || kind == Kind.LEARNER
+                ? ""
+                : " " + String.join("+", victims);
         return (kind + files + who + (restarted ? " restarted" : "")).toLowerCase(Locale.ROOT);
     }
 }

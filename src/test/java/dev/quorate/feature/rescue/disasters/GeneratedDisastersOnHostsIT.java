@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("long")
 class GeneratedDisastersOnHostsIT {
 
-    static final String SEEDS = "1-20";
+    static final String SEEDS = "1-19,65";
 
     private final AtomicInteger sets = new AtomicInteger();
     private final ThreadLocal<Integer> set = ThreadLocal.withInitial(sets::incrementAndGet);

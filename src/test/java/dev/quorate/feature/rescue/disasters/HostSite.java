@@ -21,6 +21,11 @@ final class HostSite implements Site {
             chain output { type filter hook output priority -10; tcp dport 2380 drop; tcp sport 2380 drop; }
         }
         """;
+    private static final String ONE_WAY_BLOCK = """
+        table inet inbound {
+            chain input { type filter hook input priority -10; iifname != "lo" tcp dport 2380 drop; }
+        }
+        """;
 
     private final TestHosts hosts;
     private final Path knownHosts;
@@ -73,7 +78,7 @@ final class HostSite implements Site {
 
     @Override
     public void start(String member) {
-        shell(member, "systemctl start --no-block etcd");
+        shell(member, "systemctl daemon-reload; systemctl start --no-block etcd");
     }
 
     @Override
@@ -119,8 +124,22 @@ final class HostSite implements Site {
     }
 
     @Override
-    public void setPartitioned(String member, boolean partitioned) {
-        shell(member, partitioned ? "echo '%s' | nft -f -".formatted(PARTITION) : "nft delete table inet disaster");
+    public void setFault(Fault.Kind kind, String member, boolean present) {
+        switch (kind) {
+            case PARTITION -> setFirewall(member, "disaster", PARTITION, present);
+            case ONE_WAY_BLOCK -> setFirewall(member, "inbound", ONE_WAY_BLOCK, present);
+            case FULL_DISK -> setFull(member, present);
+            case CLOCK_SKEW -> hosts.skew(member, present ? "+1h" : "0");
+            case UNRESOLVED_NAMES ->
+                shell(member, "sed -i '/quorate.test/s/%s/' /etc/hosts".formatted(present ? "^/#" : "^#/"));
+            case WRONG_OWNER ->
+                shell(member, "chown -R %1$s:%1$s %2$s/member".formatted(present ? "root" : "etcd", DATA));
+            default -> throw new IllegalArgumentException(kind + " needs no hosts");
+        }
+    }
+
+    private void setFirewall(String member, String table, String rules, boolean present) {
+        shell(member, present ? "echo '%s' | nft -f -".formatted(rules) : "nft delete table inet " + table);
     }
 
     @Override
@@ -129,8 +148,7 @@ final class HostSite implements Site {
     }
 
     /** It shrinks to what is used, so that no file has to be written. */
-    @Override
-    public void setFull(String member, boolean full) {
+    private void setFull(String member, boolean full) {
         String size = full ? "$(df -k --output=used %s | tail -n 1 | tr -d ' ')k".formatted(DATA) : "800m";
         shell(member, "mount -o remount,size=%s %s".formatted(size, DATA));
     }

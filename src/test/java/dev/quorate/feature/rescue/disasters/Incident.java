@@ -17,16 +17,19 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Applies the faults of a scenario, and knows which members they still affect. */
-final class Incident {
+final class Incident implements AutoCloseable {
 
     private static final Duration BETWEEN_FAULTS = Duration.ofMillis(400);
 
@@ -38,10 +41,12 @@ final class Incident {
     private final Clients clients;
     private final Map<Kind, Set<String>> affected = new EnumMap<>(Kind.class);
     private final Map<String, Map<Path, Content>> earlier = new HashMap<>();
+    private final Set<Kind> injected = EnumSet.noneOf(Kind.class);
     private final Set<String> inBackup = new HashSet<>();
     private final Set<String> damagedLogs = new HashSet<>();
     private final Set<String> damagedDatabases = new HashSet<>();
     private final Map<String, Long> databaseRevisions = new HashMap<>();
+    private Optional<SlowHashProxy> proxy = Optional.empty();
 
     Incident(Lab lab, Clients clients) {
         this.lab = lab;
@@ -52,6 +57,11 @@ final class Incident {
     /** The members that {@code kind} has hit, and that nobody has helped yet. */
     Set<String> hitBy(Kind kind) {
         return affected.computeIfAbsent(kind, _ -> new TreeSet<>());
+    }
+
+    /** The kinds of fault that have hit a member. A fault of a host that was already gone has not. */
+    Set<Kind> injected() {
+        return injected;
     }
 
     /** The members whose hosts can be reached. */
@@ -101,18 +111,20 @@ final class Incident {
         List<String> victims = fault.kind() == Kind.EXPIRY
                 ? present()
                 : fault.victims().stream().filter(present()::contains).toList();
-        if (!Set.of(Kind.PAUSE, Kind.PARTITION, Kind.FULL_DISK, Kind.KILLED_CONSOLE, Kind.EXPIRY)
-                .contains(fault.kind())) {
+        if (fault.kind().kills()) {
             for (String member : victims) {
                 site.kill(member);
             }
         }
         if (fault.kind() == Kind.EXPIRY) {
             expire(victims);
+        } else if (fault.kind() == Kind.LEARNER) {
+            clients.addLearner();
         }
         for (String member : victims) {
             apply(fault, member);
             hitBy(fault.kind()).add(member);
+            injected.add(fault.kind());
         }
         for (String member : fault.restarted() ? victims : List.<String>of()) {
             start(member);
@@ -125,16 +137,18 @@ final class Incident {
         }
         MemberFiles files = lab.files(member);
         switch (fault.kind()) {
-            case KILL, KILLED_CONSOLE -> {}
+            case KILL, KILLED_CONSOLE, LEARNER -> {}
             case PAUSE -> site.setPaused(member, true);
-            case PARTITION -> site.setPartitioned(member, true);
+            case PARTITION, FULL_DISK, UNRESOLVED_NAMES, ONE_WAY_BLOCK, CLOCK_SKEW, WRONG_OWNER ->
+                site.setFault(fault.kind(), member, true);
             case HOST_GONE, HOST_BACK_LATER -> site.setReachable(member, false);
             case WIPE -> files.wipe();
             case FLIP -> files.flip(fault.part(), fault.detail(), othersCanCompare(fault));
             case CUT -> files.cut(fault.part(), fault.detail());
             case DELETE -> files.delete(fault.part(), fault.detail());
             case ROLL_BACK -> files.rollBack(fault.part(), earlier.get(member + fault.part()));
-            case FULL_DISK -> site.setFull(member, true);
+            case MISTYPED_SETTING -> files.mistypeSetting();
+            case SLOW_HASH -> proxy = Optional.of(new SlowHashProxy(() -> site.address(member)));
             case NEW_ADDRESS -> readdress(member);
             case EXPIRY -> restart(member);
         }
@@ -235,16 +249,15 @@ final class Incident {
             lab.transcript().add("a person ends %s of %s".formatted(kind, member));
             hitBy(kind).remove(member);
             switch (kind) {
-                case PARTITION -> site.setPartitioned(member, false);
-                case FULL_DISK -> site.setFull(member, false);
+                case SLOW_HASH -> close();
                 case HOST_BACK_LATER -> {
                     site.setReachable(member, true);
                     start(member);
                 }
-                default -> throw new IllegalArgumentException("no person can end " + kind);
+                default -> site.setFault(kind, member, false);
             }
         }
-        if (!members.isEmpty()) {
+        if (!members.isEmpty() && kind != Kind.SLOW_HASH) {
             Thread.sleep(TO_SETTLE);
         }
         return !members.isEmpty();
@@ -257,5 +270,27 @@ final class Incident {
             affected.values().forEach(members -> members.remove(member));
         }
         return site.address(member);
+    }
+
+    /** The flag that makes a command reach the member that is too slow to hash through its proxy; empty if there is none. */
+    String endpointsFlag() {
+        Stream<String> direct =
+                lab.scenario().members().stream().map(member -> "http://" + site.address(member) + ":2379");
+        return proxy.map(slow ->
+                        " --context lab --endpoints " + slow.endpoint() + "," + direct.collect(Collectors.joining(",")))
+                .orElse("");
+    }
+
+    /** Whether a hash has timed out since the last call. */
+    boolean hashTimedOut() {
+        return proxy.isPresent() && proxy.get().hasWithheld();
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (proxy.isPresent()) {
+            proxy.get().close();
+        }
+        proxy = Optional.empty();
     }
 }

@@ -29,6 +29,8 @@ record MemberFiles(Path root, Scenario.Storage storage) {
     static final String SEPARATE_LOG = "var/lib/etcd-log/wal";
     static final String LINK_TARGET = "srv/etcd";
 
+    private static final List<String> CONFIGURATION = List.of(
+            "start", "etc/etcd/etcd.conf.yml", "etc/default/etcd", "etc/etcd.conf", "etc/systemd/system/etcd.service");
     private static final int PAGE = 4096;
     private static final byte[] UNUSED = new byte[1 << 16];
 
@@ -123,6 +125,16 @@ record MemberFiles(Path root, Scenario.Storage storage) {
             }
         } else if (path.endsWith(name) || path.endsWith(name + ".broken")) {
             found.add(path);
+        }
+    }
+
+    /** Adds a letter to a number in the configuration, wherever its form keeps it. */
+    void mistypeSetting() throws IOException {
+        for (String name : CONFIGURATION) {
+            Path file = root.resolve(name);
+            if (Files.exists(file)) {
+                Files.writeString(file, Files.readString(file).replaceAll("(?i)bcrypt[-_]cost\\W+4", "$0o"));
+            }
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.quorate.feature.rescue.disasters;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.Program;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.feature.rescue.disasters.Fault.Kind;
+import dev.quorate.feature.rescue.disasters.Report.Step;
+import dev.quorate.session.advice.Action;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 
 /**
  * A tired operator, who runs {@code recover} and does the first thing in its advice that can be done, until it says "healthy". They
- * know only what a person on site knows: whether a host is gone for good, and how to mend a network or make room on a disk.
+ * know only what a person on site knows: whether a host is gone for good, and how to repair a network, a name or a clock, or
+ * make room on a disk. They decide from the typed fields of the JSON output.
  */
 final class Operator {
 
     private static final int MOST_ROUNDS = 16;
     private static final Duration WHEN_ASKED_TO_WAIT = Duration.ofSeconds(8);
     private static final Pattern NEW_HOST = Pattern.compile("(etcd\\d)(=| --host )ADDRESS");
-    private static final Pattern IF_LOG_IS_GONE = Pattern.compile("If the log is gone, run (.+)");
 
     private final Lab lab;
     private final Incident incident;
@@ -59,14 +59,14 @@ final class Operator {
     /** Returns whether the cluster is healthy in the end. If not, the rest is up to a person. */
     boolean rescue() throws IOException, InterruptedException {
         for (int round = 0; round < MOST_ROUNDS; round++) {
-            JsonNode said = diagnose(round == 0);
-            if (said.get("condition").asText().equals("healthy")) {
+            Report said = diagnose(round == 0);
+            if (said.healthy()) {
                 rules.judgeHealthy("recover");
                 if (!ended(Kind.HOST_BACK_LATER)) {
                     return true;
                 }
-            } else if (!followAny(said.get("advice"))) {
-                rules.judgeEnd(said.get("advice").toString());
+            } else if (!followAny(said.advice())) {
+                rules.judgeEnd(said.advice());
                 return false;
             }
         }
@@ -74,65 +74,69 @@ final class Operator {
     }
 
     /** Runs {@code recover}, and meanwhile {@code status}, as monitoring would. The slow {@code doctor} runs once, if the cluster serves. */
-    private JsonNode diagnose(boolean first) throws IOException, InterruptedException {
-        List<Program.Result> results = new ParallelWork(2).all(List.of("status", "recover -w json"), lab::type);
-        rules.judgeClaim("status", results.getFirst());
-        if (first && results.getFirst().status() == 0) {
-            rules.judgeClaim("doctor", lab.type("doctor --period 1ms"));
-        }
-        JsonNode said = new ObjectMapper().readTree(results.getLast().output());
+    private Report diagnose(boolean first) throws IOException, InterruptedException {
+        String flags = " -w json" + incident.endpointsFlag();
+        List<Program.Result> results = new ParallelWork(2).all(List.of("status" + flags, "recover" + flags), lab::type);
+        Report said = Report.of(results.getLast().output());
         Rules.require(
                 1,
-                said.has("condition"),
+                !said.condition().isEmpty(),
                 "recover gives no diagnosis: " + results.getLast().error());
+        rules.judgeDiagnosis(said, !typed.isEmpty());
+        rules.judgeClaim("status", results.getFirst());
+        if (first && results.getFirst().status() == 0) {
+            rules.judgeClaim("doctor", lab.type("doctor --period 1ms -w json"));
+        }
         return said;
     }
 
     /** Follows the first alternative that can be done, with its further steps. */
-    private boolean followAny(JsonNode advice) throws IOException, InterruptedException {
+    private boolean followAny(List<Step> advice) throws IOException, InterruptedException {
         boolean begun = false;
         outdated = false;
-        for (JsonNode each : advice) {
-            boolean further = each.path("further").asBoolean();
-            if (begun && (!further || outdated)) {
+        for (Step step : advice) {
+            if (begun && (!step.further() || outdated)) {
                 break;
             }
-            if (begun == further) {
-                begun |= follow(each.get("command").asText(), each.get("effect").asText());
+            if (begun == step.further()) {
+                begun |= follow(step);
             }
         }
         return begun;
     }
 
     /** False if it cannot be done. */
-    private boolean follow(String line, String effect) throws IOException, InterruptedException {
-        if (helps(line, effect)) {
+    private boolean follow(Step step) throws IOException, InterruptedException {
+        if (helps(step)) {
             return true;
         }
-        if (line.isEmpty()) {
-            Matcher otherwise = IF_LOG_IS_GONE.matcher(effect);
-            return otherwise.find() && follow(otherwise.group(1), effect);
+        boolean noHost =
+                step.action() == Action.CHECK_HOSTS && incident.present().isEmpty();
+        if (step.command().isEmpty() || step.needsOtherSnapshot() || noHost) {
+            return false;
         }
-        if ((line + effect).contains(" FILE")
-                || (line.startsWith("host facts") && incident.present().isEmpty())) {
-            return false; // there is no other snapshot, and no host that could answer
-        }
-        type(withHosts(line), effect);
+        type(withHosts(step.command()), step);
         return true;
     }
 
     /** Does what the advice asks of a person, if it applies. */
-    private boolean helps(String line, String effect) throws IOException, InterruptedException {
-        if (line.isEmpty() && effect.startsWith("wait")) {
-            Thread.sleep(WHEN_ASKED_TO_WAIT);
-            return true;
+    private boolean helps(Step step) throws IOException, InterruptedException {
+        if (!Collections.disjoint(step.goneHosts(), incident.hitBy(Kind.HOST_BACK_LATER))) {
+            return ended(Kind.HOST_BACK_LATER);
         }
-        boolean asksForHost = line.contains("ADDRESS")
-                || effect.contains("no host answers")
-                || (line.isEmpty() && effect.matches(".*(start|make) .*hosts? of.*") && !effect.contains("room"));
-        return (effect.matches(".*(make room|free disk space).*") && ended(Kind.FULL_DISK))
-                || (effect.matches(".*(network|firewall|peer port).*") && ended(Kind.PARTITION))
-                || (asksForHost && ended(Kind.HOST_BACK_LATER));
+        return switch (step.action()) {
+            case WAIT, NAME_ENDPOINTS -> {
+                Thread.sleep(WHEN_ASKED_TO_WAIT);
+                yield true;
+            }
+            case START_HOSTS, CHECK_HOSTS -> ended(Kind.HOST_BACK_LATER);
+            case FREE_DISK_SPACE, FREE_DISK_SPACE_IN_TIME -> ended(Kind.FULL_DISK);
+            case REPAIR_NETWORK -> ended(Kind.PARTITION) || ended(Kind.ONE_WAY_BLOCK);
+            case REPAIR_NAMES -> ended(Kind.UNRESOLVED_NAMES);
+            case CORRECT_CLOCK -> ended(Kind.CLOCK_SKEW);
+            case COMPARE_SLOWLY -> ended(Kind.SLOW_HASH);
+            default -> false;
+        };
     }
 
     private boolean ended(Kind kind) throws IOException, InterruptedException {
@@ -153,11 +157,11 @@ final class Operator {
         return wanted.appendTail(filled).toString();
     }
 
-    private void type(String line, String effect) throws IOException, InterruptedException {
-        rules.beforeLine(line, effect);
+    private void type(String line, Step step) throws IOException, InterruptedException {
+        rules.beforeLine(line);
         typed.add(line);
         firstLine = firstLine.or(() -> Optional.of(Instant.now()));
-        String agreed = Lab.withFlag(line, "--yes");
+        String agreed = Lab.withFlag(line, "--yes -w json");
         OldFiles old = OldFiles.of(lab, incident.present());
         Program.Result result;
         if (consoleKill.isPresent()) {
@@ -174,6 +178,6 @@ final class Operator {
             result = lab.type(agreed);
         }
         old.requireKept();
-        rules.afterLine(line, result);
+        rules.afterLine(step, result);
     }
 }

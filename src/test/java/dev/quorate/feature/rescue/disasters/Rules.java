@@ -2,6 +2,8 @@ package dev.quorate.feature.rescue.disasters;
 
 import dev.quorate.Program;
 import dev.quorate.feature.rescue.disasters.Clients.Write;
+import dev.quorate.feature.rescue.disasters.Report.Step;
+import dev.quorate.session.advice.Action;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;
@@ -14,8 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -25,8 +25,9 @@ import org.awaitility.core.ConditionTimeoutException;
  *   <li>At most three advised lines lead to one cluster that takes writes, or {@code recover} names what only a person can do.
  *   <li>Every acknowledged write that an undamaged file had is there, and other loss is within what was stated.
  *   <li>The revision did not fall, and each watcher got every event or an error.
- *   <li>No command said "healthy" while a write failed or acknowledged data was missing.
+ *   <li>No command said "healthy" while a write failed or acknowledged data was missing, or after a hash had timed out.
  *   <li>The old files are still there, unchanged: see {@link OldFiles}.
+ *   <li>A cause that is stated as a fact is one that was injected: see {@link StatedCauses}.
  * </ol>
  */
 final class Rules {
@@ -36,10 +37,13 @@ final class Rules {
     /** A busy machine makes single calls time out. */
     private static final int TRIES = 4;
 
-    private static final Pattern ALL_HEALTHY = Pattern.compile("\\b(\\d) of \\1 voting members? healthy|: healthy");
-    private static final Pattern LOSS = Pattern.compile("\\bloses\\b|(?<!nothing )\\b(is|are) lost");
-    private static final Pattern KEPT = Pattern.compile("(?:after|up to) revision (\\d+)");
-    private static final Pattern NO_BUMP = Pattern.compile("cannot raise");
+    /** These begin a new history, whose revision etcd 3.4 cannot raise. */
+    private static final Set<Action> REPLACE_DATA = Set.of(
+            Action.FORCE_NEW_CLUSTER,
+            Action.FORCE_FROM_MEMBER,
+            Action.RESTORE,
+            Action.RESTORE_ON_NEW_HOSTS,
+            Action.CONTINUE_RECOVERY);
 
     /** Advice said that writes are lost, but none up to {@code keptRevision}. */
     private record Loss(long keptRevision, Instant ended) {
@@ -55,7 +59,7 @@ final class Rules {
     private final Set<String> undamaged;
     private final List<Loss> losses = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
-    private String effect = "";
+    private final StatedCauses causes;
 
     /** The last write of a judgment that nothing has outdated yet. */
     private Optional<Write> judged = Optional.empty();
@@ -65,6 +69,7 @@ final class Rules {
         this.lab = lab;
         this.incident = incident;
         this.clients = clients;
+        this.causes = new StatedCauses(incident::hitBy);
         this.undamaged = incident.onUndamagedFiles();
         lab.transcript()
                 .add("undamaged files have %d of %d writes"
@@ -87,7 +92,7 @@ final class Rules {
         judged = Optional.empty();
     }
 
-    void beforeLine(String line, String stated) throws IOException, InterruptedException {
+    void beforeLine(String line) throws IOException, InterruptedException {
         require(1, Collections.frequency(lines, line) < 2, "'%s' is advised for the third time".formatted(line));
         if (lines.size() >= MOST_LINES) {
             Map<String, Write> written = writeEverywhere();
@@ -95,32 +100,32 @@ final class Rules {
             requireOneCluster(1, written, "after " + lines);
         }
         lines.add(line);
-        effect = stated;
         judged = Optional.empty();
     }
 
-    void afterLine(String line, Program.Result result) throws IOException, InterruptedException {
-        if (LOSS.matcher(effect).find()) {
-            Matcher kept = KEPT.matcher(effect);
-            losses.add(new Loss(kept.find() ? Long.parseLong(kept.group(1)) : 0, Instant.now()));
-        }
-        if (lab.scenario().version().equals(EtcdBinaries.V3_4)
-                && NO_BUMP.matcher(textOf(result)).find()) {
+    void afterLine(Step step, Program.Result result) throws IOException, InterruptedException {
+        step.keptRevision().ifPresent(kept -> losses.add(new Loss(kept, Instant.now())));
+        if (lab.scenario().version().equals(EtcdBinaries.V3_4) && REPLACE_DATA.contains(step.action())) {
             clients.restart();
         }
         clients.release();
-        judgeClaim(line, result);
+        judgeClaim(step.command(), result);
     }
 
-    private static String textOf(Program.Result result) {
-        return result.output() + String.join("\n", result.error());
+    /** @param repairing whether an advised command has run */
+    void judgeDiagnosis(Report said, boolean repairing) {
+        causes.judge(said, repairing);
+        require(4, !(incident.hashTimedOut() && said.healthy()), "'recover' said healthy, but a hash had timed out");
+    }
+
+    /** The kinds of fault that {@code recover} has named correctly. */
+    Set<Fault.Kind> named() {
+        return causes.named();
     }
 
     /** Judges the cluster if the command succeeded, called all members healthy and named no blocker. */
     void judgeClaim(String command, Program.Result result) throws IOException, InterruptedException {
-        String text = textOf(result);
-        boolean blocker = text.lines().anyMatch(line -> line.startsWith("blocker: "));
-        if (result.status() == 0 && !blocker && ALL_HEALTHY.matcher(text).find()) {
+        if (result.status() == 0 && Report.of(result.output()).claimsHealth()) {
             judgeData(command);
         }
     }
@@ -220,8 +225,8 @@ final class Rules {
     }
 
     /** Nothing of {@code advice} can be done here. That is right only if what it asks for is all that can help. */
-    void judgeEnd(String advice) throws IOException, InterruptedException {
-        require(1, advice.contains("FILE"), "nothing can be done with the advice " + advice);
+    void judgeEnd(List<Step> advice) throws IOException, InterruptedException {
+        require(1, advice.stream().anyMatch(Step::needsOtherSnapshot), "nothing can be done with the advice " + advice);
         Optional<String> serving = writeEverywhere().keySet().stream().findFirst();
         Set<String> present = serving.isPresent() ? clients.readAt(serving.get()) : Set.of();
         require(2, present.containsAll(undamaged), "undamaged files have writes, but the advice is " + advice);

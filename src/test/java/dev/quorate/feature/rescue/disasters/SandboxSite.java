@@ -98,17 +98,12 @@ final class SandboxSite implements Site {
     }
 
     @Override
-    public void setPartitioned(String member, boolean partitioned) {
-        throw new UnsupportedOperationException("a partition needs hosts");
+    public void setFault(Fault.Kind kind, String member, boolean present) {
+        throw new UnsupportedOperationException(kind + " needs hosts");
     }
 
     @Override
     public void mountDisk(String member) {
-        throw new UnsupportedOperationException("a disk needs hosts");
-    }
-
-    @Override
-    public void setFull(String member, boolean full) {
         throw new UnsupportedOperationException("a disk needs hosts");
     }
 

@@ -70,13 +70,48 @@ record Scenario(String version, List<String> members, Layout layout, Login login
         }
         Login login = pick(random, List.of(Login.NONE, Login.NONE, Login.PASSWORD, Login.CERTIFICATE));
         Layout layout = layout(random, hosts, faults, login);
-        return new Scenario(version, members, layout, login, random.nextBoolean(), List.copyOf(faults));
+        var scenario = new Scenario(version, members, layout, login, random.nextBoolean(), List.copyOf(faults));
+        return random.nextInt(3) < (hosts ? 2 : 1) ? scenario.withMisleadingFault(random, hosts) : scenario;
+    }
+
+    /** Adds a fault that misleads, or has it alone. It comes first, while the cluster is whole. */
+    private Scenario withMisleadingFault(Random random, boolean hosts) {
+        List<Fault> others = random.nextInt(3) > 0 ? faults.subList(0, Math.min(2, faults.size())) : List.of();
+        List<Kind> kinds = Stream.of(Kind.values())
+                .filter(kind -> kind.misleads() && (hosts || !kind.needsHosts()) && allows(kind, others))
+                .flatMap(kind ->
+                        Collections.nCopies(kind.needsHosts() || kind == Kind.SLOW_HASH ? 2 : 1, kind).stream())
+                .toList();
+        Fault first = fault(random, pick(random, kinds), members);
+        return new Scenario(
+                version,
+                members,
+                layout,
+                login,
+                backup,
+                Stream.concat(Stream.of(first), others.stream()).toList());
+    }
+
+    /** Nobody updates the names when a host gets another address. The proxy that delays hashes cannot read TLS. */
+    private boolean allows(Kind kind, List<Fault> others) {
+        boolean moves =
+                others.stream().anyMatch(other -> other.kind() == Kind.NEW_ADDRESS || other.kind() == Kind.HOST_GONE);
+        return switch (kind) {
+            case UNRESOLVED_NAMES -> members.size() > 1 && !moves;
+            case ONE_WAY_BLOCK -> members.size() > 1;
+            case SLOW_HASH -> members.size() > 1 && !layout.tls();
+            default -> true;
+        };
+    }
+
+    boolean has(Kind kind) {
+        return faults.stream().anyMatch(fault -> fault.kind() == kind);
     }
 
     /** Those with several variants are listed twice. So are those that only hosts have, as few seeds run there. */
     private static List<Kind> kinds(boolean hosts, int members, boolean first) {
         return Stream.of(Kind.values())
-                .filter(kind -> hosts || !kind.needsHosts())
+                .filter(kind -> !kind.misleads() && (hosts || !kind.needsHosts()))
                 .filter(kind -> members > 1 || kind != Kind.PARTITION)
                 .filter(kind -> !first || kind != Kind.KILLED_CONSOLE)
                 .flatMap(kind -> Collections.nCopies(kind.changesFiles() || kind.needsHosts() ? 2 : 1, kind).stream())
@@ -96,8 +131,11 @@ record Scenario(String version, List<String> members, Layout layout, Login login
         return new Fault(
                 kind,
                 kind == Kind.WIPE ? Part.ALL : pick(random, parts),
-                shuffled.stream().limit(count).sorted().toList(),
-                kind.changesFiles() && random.nextInt(3) == 0,
+                shuffled.stream()
+                        .limit(kind == Kind.SLOW_HASH ? 1 : count)
+                        .sorted()
+                        .toList(),
+                kind.showsAtStart() || (kind.changesFiles() && random.nextInt(3) == 0),
                 random.nextInt(1000));
     }
 
@@ -135,6 +173,7 @@ record Scenario(String version, List<String> members, Layout layout, Login login
                         layout.form(),
                         layout.raftSnapshots() ? ", snapshot-count: 25, max-snapshots: 1000" : "",
                         layout.storage() == Storage.SEPARATE_LOG ? ", wal-dir: /" + MemberFiles.SEPARATE_LOG : ""));
+        text.append(has(Kind.UNRESOLVED_NAMES) ? "  advertise: {peers: name}\n" : "");
         text.append(
                 layout.tls()
                         ? "certificates: {mode: %s}\n".formatted(layout.certificates())

@@ -27,7 +27,8 @@ class ScenarioTest {
 
     @Test
     void theSeedsOfTheHostsHaveTheOtherFaults() {
-        assertThat(faults(hosts).map(Fault::kind)).contains(Kind.PARTITION, Kind.FULL_DISK);
+        assertThat(faults(hosts).map(Fault::kind))
+                .containsAll(Stream.of(Kind.values()).filter(Kind::needsHosts).toList());
     }
 
     @Test

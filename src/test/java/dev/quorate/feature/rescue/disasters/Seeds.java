@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.disasters;
 
 import dev.quorate.feature.rescue.disasters.Clients.Write;
+import dev.quorate.feature.rescue.disasters.Fault.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -35,10 +37,14 @@ final class Seeds implements AutoCloseable {
         Site open(Scenario scenario, Path home) throws IOException;
     }
 
+    /** How many kinds of fault a seed has injected, and how many of them {@code recover} has named. */
+    private record Naming(int injected, int named) {}
+
     private final boolean hosts;
     private final Sites sites;
     private final ExecutorService threads;
     private final List<Duration> outages = new CopyOnWriteArrayList<>();
+    private final List<Naming> namings = new CopyOnWriteArrayList<>();
     private final Map<Long, Site> open = new ConcurrentHashMap<>();
     private final Thread atExit = new Thread(this::stop);
 
@@ -116,14 +122,17 @@ final class Seeds implements AutoCloseable {
 
     private String rescue(Lab lab) throws IOException, InterruptedException {
         lab.build();
-        try (var clients = new Clients(lab)) {
+        try (var clients = new Clients(lab);
+                var incident = new Incident(lab, clients)) {
             clients.start();
-            var incident = new Incident(lab, clients);
             incident.happen();
-            var operator = new Operator(lab, incident, new Rules(lab, incident, clients));
+            var rules = new Rules(lab, incident, clients);
+            var operator = new Operator(lab, incident, rules);
             Instant start = Instant.now();
-            if (!operator.rescue()) {
-                return operator.typed() + ", then a person is needed";
+            boolean rescued = operator.rescue();
+            String outcome = operator.typed() + count(incident.injected(), rules.named());
+            if (!rescued) {
+                return outcome + ", then a person is needed";
             }
             Optional<Duration> outage = clients.writes().stream()
                     .filter(write -> write.begun().isAfter(start) && !write.stray())
@@ -134,7 +143,7 @@ final class Seeds implements AutoCloseable {
                     .map(Write::acknowledged)
                     .map(first -> Duration.between(start, first));
             outage.ifPresent(outages::add);
-            return operator.typed()
+            return outcome
                     + outage.map(time -> ", first write after " + time.toMillis() + " ms")
                             .orElse("");
         } catch (AssertionError e) {
@@ -145,6 +154,16 @@ final class Seeds implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /** Counts the faults that {@code recover} has named, and lists the others. A killed console is no fault of the cluster. */
+    private String count(Set<Kind> faults, Set<Kind> named) {
+        List<Kind> injected =
+                faults.stream().filter(kind -> kind != Kind.KILLED_CONSOLE).toList();
+        List<Kind> missed =
+                injected.stream().filter(kind -> !named.contains(kind)).toList();
+        namings.add(new Naming(injected.size(), injected.size() - missed.size()));
+        return missed.isEmpty() ? "" : ", not named: " + missed;
     }
 
     private static void delete(Path home) throws IOException {
@@ -166,6 +185,12 @@ final class Seeds implements AutoCloseable {
     public void close() {
         stop();
         Runtime.getRuntime().removeShutdownHook(atExit);
+        System.out.printf(
+                "recover named a true cause in %d of %d incidents, and %d of %d faults%n",
+                namings.stream().filter(each -> each.named() > 0).count(),
+                namings.size(),
+                namings.stream().mapToInt(Naming::named).sum(),
+                namings.stream().mapToInt(Naming::injected).sum());
         List<Duration> sorted = outages.stream().sorted().toList();
         if (!sorted.isEmpty()) {
             System.out.printf(

@@ -34,14 +34,11 @@ interface Site extends AutoCloseable {
     /** Gives {@code member} a new, empty host in place of one that is gone. */
     void provideHost(String member) throws IOException;
 
-    /** Whether its peer port is blocked. */
-    void setPartitioned(String member, boolean partitioned);
+    /** Begins or ends a fault that needs real hosts. */
+    void setFault(Fault.Kind kind, String member, boolean present);
 
     /** Puts a small disk at its data directory. */
     void mountDisk(String member);
-
-    /** Whether that disk is full. */
-    void setFull(String member, boolean full);
 
     /** The last lines that etcd has logged. */
     String logEnd(String member);
