@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.environment.UserHome;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,11 +46,16 @@ public final class EtcdBinaries {
     private static List<Path> searchPathOf(Map<String, String> environment) {
         List<Path> directories = new ArrayList<>();
         for (String directory : environment.getOrDefault("PATH", "").split(":")) {
-            if (directory.startsWith("/")) {
+            if (directory.startsWith("/") && !isClosed(Path.of(directory))) {
                 directories.add(Path.of(directory));
             }
         }
         return directories;
+    }
+
+    /** Whether this user may not search {@code directory}, as with root's directories after {@code su}. Shells skip those too. */
+    private static boolean isClosed(Path directory) {
+        return !Files.isExecutable(directory) && !Files.notExists(directory);
     }
 
     /** Finds an existing etcd: the newest in the cache or the first on {@code PATH}, whichever is newer. Changes nothing. */

@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.local.LocalHost;
+import dev.quorate.adapter.remote.local.Supervisor;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.testing.FakeHost;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class EtcdBinariesTest {
 
@@ -58,6 +65,20 @@ class EtcdBinariesTest {
         etcdAt("/usr/bin", "3.4.23");
 
         assertThat(binaries.find(Optional.empty())).contains(program("/usr/bin", "3.4.23"));
+    }
+
+    /** Root may search every directory, so only an ordinary user can see this fail. */
+    @Test
+    void skipsADirectoryOnThePathThatThisUserMayNotSearch(@TempDir Path directory) throws Exception {
+        Path closed = Files.createDirectory(directory.resolve("closed"));
+        Files.setPosixFilePermissions(closed, Set.of());
+        Path etcd = Files.writeString(directory.resolve("etcd"), "#!/bin/sh\necho 'etcd Version: 3.5.30'\n");
+        Files.setPosixFilePermissions(etcd, PosixFilePermissions.fromString("rwx------"));
+        var here = new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real()));
+        Map<String, String> environment = Map.of("HOME", directory.toString(), "PATH", closed + "/bin:" + directory);
+
+        assertThat(new EtcdBinaries(here, environment).find(Optional.empty()))
+                .contains(program(directory.toString(), "3.5.30"));
     }
 
     private void etcdAt(String directory, String version) {
