@@ -25,10 +25,12 @@ class OneWriteATermTest {
         assertThat(tries).hasValue(0);
 
         look(cluster.withQuorum().answering("http://b:2379", 2, 1, 90));
-        assertThat(tries).hasValue(1);
+        assertThat(tries)
+                .as("one through the leader and one through the follower")
+                .hasValue(2);
 
         look(cluster);
-        assertThat(tries).hasValue(1);
+        assertThat(tries).hasValue(2);
     }
 
     private void look(FakeCluster seen) throws InterruptedException {

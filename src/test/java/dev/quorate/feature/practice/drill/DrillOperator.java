@@ -283,12 +283,21 @@ final class DrillOperator {
     }
 
     private static JsonNode advice(JsonNode assessment) {
-        // Only the operator knows that hosts or a password are lost for good, so a harmless check is recommended first.
-        int choice = Set.of("unknown", "locked-out")
-                        .contains(assessment.get("condition").asText())
-                ? 1
-                : 0;
-        return assessment.at("/advice/" + choice);
+        // Only the operator knows that hosts or a password are lost for good, so a harmless step is recommended first.
+        JsonNode first = assessment.at("/advice/0");
+        if (assessment.get("condition").asText().equals("locked-out")) {
+            return assessment.at("/advice/1");
+        }
+        if (!Set.of("check-hosts", "start-hosts").contains(first.path("action").asText())) {
+            return first;
+        }
+        return assessment
+                .get("advice")
+                .valueStream()
+                .filter(step ->
+                        step.get("preconditions").findValuesAsText("kind").contains("hosts-gone"))
+                .findFirst()
+                .orElse(first);
     }
 
     /** The first advice, with what only the operator knows: spare hosts, a password, how to repair the network. */
