@@ -60,7 +60,7 @@ final class PeerProbes {
             return PeerNetwork.NONE;
         }
         var probe = new LocalPeerProbe(
-                assessed.client().get(), assessed.settings().timeouts().dial());
+                assessed.client().get(), assessed.settings().timeouts().command());
         return new PeerNetwork(probe.links(endpoints.state()));
     }
 }
