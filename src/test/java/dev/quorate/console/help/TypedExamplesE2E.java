@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The examples in help that need hosts or a terminal, typed at one prompt. Every question is answered as an operator would. */
 @Tag("hosts")
+@Tag("long")
 @Timeout(1500)
 class TypedExamplesE2E {
     private static final String PASSWORD = TestHosts.password("root");

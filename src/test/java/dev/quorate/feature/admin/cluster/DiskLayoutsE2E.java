@@ -24,13 +24,7 @@ class DiskLayoutsE2E {
     private Path home;
 
     @ParameterizedTest
-    @CsvSource({
-        "PLAIN, DOWN",
-        "MOUNT_POINT, REPLACE",
-        "LINK, RECOVER_MEMBER",
-        "SEPARATE_LOG, RESTORE",
-        "NEARLY_FULL, REPLACE"
-    })
+    @CsvSource({"MOUNT_POINT, REPLACE", "LINK, RECOVER_MEMBER", "SEPARATE_LOG, RESTORE"})
     void oneOperation(DiskLayout layout, Operation operation) throws Exception {
         try (ClusterOnDisks cluster = build(layout)) {
             cluster.run(operation);

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * metrics the metrics port, others nothing.
  */
 @Tag("hosts")
+@Tag("long")
 class FirewallE2E {
 
     private static final List<String> MEMBERS = List.of("etcd1", "etcd2", "etcd3");
@@ -51,7 +52,6 @@ class FirewallE2E {
     }
 
     @Test
-    @Tag("long")
     void firewalldLetsInMembersAndClientsAndNobodyElse() {
         letsInMembersAndClientsAndNobodyElse(
                 Kind.FIREWALLD,

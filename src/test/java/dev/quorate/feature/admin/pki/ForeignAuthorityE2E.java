@@ -72,6 +72,7 @@ class ForeignAuthorityE2E {
     }
 
     @Test
+    @Tag("long")
     @Order(2)
     void anAuthorityWithALockedKeyIsTakenInAndSeveralNewcomersJoinAtOnce() throws Exception {
         hosts = TestHosts.fresh(5);
@@ -97,6 +98,7 @@ class ForeignAuthorityE2E {
     }
 
     @Test
+    @Tag("long")
     @Order(3)
     void etcdctlFindsTheClusterByWhatIsExported() throws Exception {
         Path environment = export("environment");
@@ -114,6 +116,7 @@ class ForeignAuthorityE2E {
     }
 
     @Test
+    @Tag("long")
     @Order(4)
     void sshLogsInByTheConfigurationThatIsExported() throws Exception {
         Path file = export("ssh-config");
@@ -136,6 +139,7 @@ class ForeignAuthorityE2E {
     }
 
     @Test
+    @Tag("long")
     @Order(5)
     void ansibleReachesTheHostsByTheInventoryThatIsExported() throws Exception {
         Tools.require("ansible");

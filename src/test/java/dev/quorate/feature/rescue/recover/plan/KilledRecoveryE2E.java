@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,10 +24,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The console gets SIGKILL at every step boundary of every recovery, and is started again. Each recovery is done three times. Where
- * a step runs on all hosts at once, the kill comes when it is done on one host, then on two, then on all. Only the first round of one
- * recovery is short enough for every run.
+ * a step runs on all hosts at once, the kill comes when it is done on one host, then on two, then on all.
+ * {@code RecoveryIT} has the case that runs in CI.
  */
 @Tag("hosts")
+@Tag("long")
 @Timeout(1200)
 class KilledRecoveryE2E {
     private static final String SUMS =
@@ -67,12 +67,6 @@ class KilledRecoveryE2E {
         assertThat(cluster.run("get key/ --prefix --print-value-only").output()).isEqualTo("1\n".repeat(keys));
     }
 
-    @Test
-    void continuesFromASurvivorInOneRound() throws Exception {
-        continuesFromASurvivor(1);
-    }
-
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("rounds")
     void continuesFromASurvivor(int round) throws Exception {
@@ -80,7 +74,6 @@ class KilledRecoveryE2E {
         keepsTheOriginal(round, "recover force-new-cluster", "replace data");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("rounds")
     void continuesInPlace(int round) throws Exception {
@@ -88,7 +81,6 @@ class KilledRecoveryE2E {
         keepsTheOriginal(round, "recover force-new-cluster --in-place etcd1", "promote member");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("rounds")
     void restores(int round) throws Exception {
@@ -97,14 +89,12 @@ class KilledRecoveryE2E {
         keepsTheOriginal(round, "recover restore " + file, "replace data");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("rounds")
     void rebuildsAMember(int round) throws Exception {
         keepsTheOriginal(round, "recover member etcd1", "add member");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("rounds")
     void replacesAWrongCa(int round) throws Exception {
@@ -114,7 +104,6 @@ class KilledRecoveryE2E {
         killUntilDone(round, "recover certificates", "distribute certificates");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("rounds")
     void setsThePasswordOfRoot(int round) throws Exception {
