@@ -422,7 +422,6 @@
             <arg>-Werror</arg>
             <arg>-J-XX:TieredStopAtLevel=${compiler.tier}</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-XX:InitialRAMPercentage=8</arg>
           </compilerArgs>
           <parameters>true</parameters>
           <fork>true</fork>
