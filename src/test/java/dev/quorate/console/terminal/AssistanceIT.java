@@ -21,7 +21,6 @@ class AssistanceIT extends SharedConsole {
         console.press(Key.CTRL_U);
         console.type("member lis");
         Screen unfinished = console.await("member lis");
-        console.press(Key.CTRL_C);
 
         assertThat(wrong.cellsOf("member")).noneMatch(Screen.Cell::red);
         assertThat(unfinished.cellsOf("lis")).hasSize(3).noneMatch(Screen.Cell::red);
@@ -46,7 +45,6 @@ class AssistanceIT extends SharedConsole {
         console.press(Key.TAB);
 
         Screen screen = console.await("Lists members");
-        console.press(Key.CTRL_C);
 
         assertThat(screen.text()).contains("list", "add", "Adds a member");
     }
@@ -56,7 +54,6 @@ class AssistanceIT extends SharedConsole {
         console.type("get k --pre").press(Key.TAB).awaitCursorLine(PROMPT + " get k --prefix");
         console.type("--form ta").press(Key.TAB).awaitCursorLine(PROMPT + " get k --prefix --form table");
         console.type("--form=js").press(Key.TAB).await("--form=json");
-        console.press(Key.CTRL_C);
     }
 
     @Test
@@ -64,7 +61,6 @@ class AssistanceIT extends SharedConsole {
         console.type("get k --").press(Key.TAB);
 
         Screen screen = console.await("get keys by their prefix");
-        console.press(Key.CTRL_C);
 
         assertThat(screen.text()).contains("--limit", "the most results");
     }
@@ -83,7 +79,6 @@ class AssistanceIT extends SharedConsole {
     void tabCompletesInsideQuotes() throws Exception {
         console.type("get \"/registry/pods/a").press(Key.TAB);
         console.awaitCursorLine(PROMPT + " get \"/registry/pods/a b\"");
-        console.press(Key.CTRL_C);
     }
 
     @Test
@@ -93,7 +88,6 @@ class AssistanceIT extends SharedConsole {
         Screen screen = console.await(
                 "list of segments",
                 now -> now.lines().stream().anyMatch(line -> line.startsWith("pods/") && line.endsWith("services/")));
-        console.press(Key.CTRL_C);
 
         assertThat(screen.cursorLine()).isEqualTo(PROMPT + " get /registry/");
     }

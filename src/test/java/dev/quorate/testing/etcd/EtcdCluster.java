@@ -157,9 +157,10 @@ public final class EtcdCluster implements AutoCloseable {
         servers.forEach(EtcdServer::awaitHealthy);
     }
 
-    /** Waits until all members have agreed on the versions of the cluster and of their storage, which answers of theirs name. */
+    /** Waits until all members have agreed on what their answers name: the versions of cluster and storage, and the client URLs. */
     public void awaitVersions() {
         servers.forEach(EtcdServer::awaitVersions);
+        servers.forEach(server -> server.awaitClientUrls(servers));
     }
 
     /** May be called again, as by the clean-up of a later test that was skipped before it had a cluster of its own. */

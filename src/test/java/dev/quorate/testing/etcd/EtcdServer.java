@@ -147,6 +147,17 @@ public final class EtcdServer {
                 () -> VERSIONS_AGREE.matcher(answer(peerAuthority(), "version")).lookingAt());
     }
 
+    /**
+     * Waits until this server knows the client URLs of all {@code members}. A member's first attempt to publish them can be lost in an
+     * election, and it is healthy before it tries again. Not for members that talk to each other by TLS.
+     */
+    void awaitClientUrls(List<EtcdServer> members) {
+        await("learn the client URLs of all members", () -> {
+            String known = answer(peerAuthority(), "members");
+            return members.stream().allMatch(member -> known.contains("//" + member.authority() + '"'));
+        });
+    }
+
     private void await(String what, BooleanSupplier condition) {
         try {
             Waits.await(what).failFast(() -> !isRunning()).until(condition::getAsBoolean);
