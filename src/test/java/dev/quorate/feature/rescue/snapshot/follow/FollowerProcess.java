@@ -6,6 +6,7 @@ import dev.quorate.testing.etcd.EtcdCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,9 +27,11 @@ final class FollowerProcess implements AutoCloseable {
         await("saving the changes");
     }
 
+    /** The first deletion comes after several snapshots and their self-checks, each of which starts rclone many times. */
     void await(String message) {
         new LoggedProcess(process, messages)
                 .await(message)
+                .atMost(Duration.ofMinutes(3))
                 .until(() -> Files.readString(messages).contains(message));
     }
 
