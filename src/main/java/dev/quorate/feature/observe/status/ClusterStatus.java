@@ -133,13 +133,12 @@ public final class ClusterStatus {
 
     /**
      * As long as the first queries took, since a slow server will be slow here too; at most the time that is left,
-     * but at least a fifth of the dial timeout.
+     * but at least the dial timeout, because each detail needs a new connection.
      */
     private static Duration timeForDetails(Timeouts timeouts, Duration taken) {
-        Duration moment = timeouts.dial().dividedBy(5);
         Duration left = timeouts.dial().plus(timeouts.command()).minus(taken);
         Duration wanted = taken.compareTo(left) > 0 ? left : taken;
-        return wanted.compareTo(moment) > 0 ? wanted : moment;
+        return wanted.compareTo(timeouts.dial()) > 0 ? wanted : timeouts.dial();
     }
 
     private static void requireTold(ProbeResult look) {
