@@ -105,8 +105,8 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
         String problem = outcome.refused() ? outcome.cannot() : "cannot inspect " + target;
         leftOut.add(target);
         outcome.failure()
-                .ifPresent(failure -> lines.accept("%s, so it is skipped: %s"
-                        .formatted(problem, failure.failure().what())));
+                .ifPresent(failure ->
+                        lines.accept(problem + ": " + failure.failure().what()));
     }
 
     private void tell(StepOutcome outcome, String result) {

@@ -3,8 +3,10 @@ package dev.quorate.kernel.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -35,6 +37,22 @@ class PlanProgressTest {
         assertThat(lines)
                 .filteredOn(line -> line.endsWith(" ..."))
                 .containsExactly("[ 33%] Set the stone on etcd1 and etcd2 ...", "[ 66%] Set the stone on etcd1 ...");
+    }
+
+    @Test
+    void doesNotCallAHostSkippedBeforeThePlanHasFinishedWithoutIt() {
+        StepState refused = StepState.blocked("no room", "make some");
+        Step check = new RecordedStep("etcd1", new ArrayList<>(), refused);
+        var failure = OperatorException.of(ExitCode.INVALID_INPUT, "no room", "make some");
+        List<String> lines = new ArrayList<>();
+
+        try (PlanProgress progress = new PlanProgress(lines::add, PlanDetail.NORMAL, CLOCK)) {
+            progress.targetLeftOut(StepOutcome.failed(check, refused, failure, Duration.ZERO));
+            assertThat(lines).containsExactly("cannot set the stone on etcd1: no room");
+
+            progress.planFinished(PlanReport.NOTHING, Duration.ZERO);
+            assertThat(lines.getLast()).endsWith("skipped etcd1");
+        }
     }
 
     @Test
