@@ -63,6 +63,7 @@ public final class DiagnosisRules {
             then(RecordRules::foundEarlier),
             then(RecoveryRules::unfinished),
             then(LostDataRules::roomForRecovery),
+            then(LearnerRules::blockRejoin),
             then(KubernetesRules::certificatesExpired),
             then(KubernetesRules::apiServersStopped),
             then(KubernetesRules::hostObstacles),

@@ -73,7 +73,7 @@ record MemberAdvice(ClusterEvidence evidence) {
     List<Advice> steps(List<MemberEvidence> broken) {
         List<Advice> steps = new ArrayList<>();
         List<MemberEvidence> ordered = broken.stream()
-                .sorted(Comparator.comparing(this::turn).thenComparing(evidence::conditionOf))
+                .sorted(Comparator.comparing(evidence::conditionOf))
                 .toList();
         List<MemberEvidence> joining = ordered.stream().filter(this::joinsAgain).toList();
         for (MemberEvidence member : ordered) {
@@ -90,12 +90,6 @@ record MemberAdvice(ClusterEvidence evidence) {
                             : List.of(of(member)));
         }
         return Advice.inOrder(steps);
-    }
-
-    /** No member can be added while there is a learner, so an unreachable learner has its turn with the stopped members. */
-    private MemberCondition turn(MemberEvidence member) {
-        MemberCondition condition = evidence.conditionOf(member);
-        return condition == MemberCondition.SILENT && !member.votes() ? MemberCondition.STOPPED : condition;
     }
 
     private boolean joinsAgain(MemberEvidence member) {

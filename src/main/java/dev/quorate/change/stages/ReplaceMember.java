@@ -80,18 +80,15 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
             return stages;
         }
         RunningCluster others = cluster.etcd(cluster.currentBut(member.name()));
-        Step check =
-                new CheckRejoin(new JoiningMember(cluster.layout(old, State.NEW).node()), others);
         return Stage.sequence(
-                List.of(Stage.of(check).onlyIf(JoinedMembers.of(cluster.home()).has(member.name()))),
                 stages,
                 List.of(Stage.of(new DisarmStaleAlarm(member.name(), others)), Stage.of(new ReportAlarms(others))));
     }
 
     /**
-     * The plan for a member that has to leave whatever the state of the others.
+     * The stages up to the promotion of the member.
      *
-     * @param isolation stages that follow all checks, right before the member leaves
+     * @param isolation stages that stop a member with wrong data; they follow all checks, right before the member leaves
      */
     public List<Stage> stages(OperationContext cluster, List<Stage> isolation) {
         if (cluster.reached().stream().noneMatch(layout -> layout.member().equals(member))) {
@@ -108,7 +105,12 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
         HostPreparation preparation = new HostPreparation(joining, stages);
         List<Stage> install =
                 Stage.sequence(preparation.onHostsForRepair(), List.of(stages.installTools()), update(staying));
+        Step rejoin = new CheckRejoin(
+                new JoiningMember(cluster.layout(old, State.NEW).node()),
+                cluster.etcd(cluster.currentBut(member.name())),
+                !isolation.isEmpty());
         return Stage.sequence(
+                List.of(Stage.of(rejoin).onlyIf(leaves)),
                 List.of(FenceMember.reached(cluster), stages.importAuthority(), staying.checkAuthority()),
                 leaves ? check(cluster, joining, install) : List.of(),
                 preparation.here(),

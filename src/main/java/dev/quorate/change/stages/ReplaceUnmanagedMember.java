@@ -71,7 +71,7 @@ public record ReplaceUnmanagedMember(
         var snapshot = new SaveSnapshot(tools.here(), file, staying, snapshots, LeaveStages.removalOf(former));
         return Stage.sequence(
                 List.of(
-                        Stage.of(new CheckRejoin(former, cluster, "recover" + flags)),
+                        Stage.of(new CheckRejoin(former, cluster, "recover" + flags, false)),
                         CheckPreconditions.of(former.name(), List.of(LeaveStages.removeMember(former, staying))),
                         keep("record the replacement", Optional.of(replacement.json()))),
                 LeaveStages.membership(former, snapshot, cluster),

@@ -226,6 +226,11 @@ public enum Action {
         return this == FORCE_NEW_CLUSTER || this == FORCE_FROM_MEMBER || this == RESTORE || this == RESTORE_OTHER;
     }
 
+    /** Whether it removes a member and adds it again as a learner. */
+    public boolean rejoinsMember() {
+        return this == REPLACE_MEMBER || this == REPLACE_HOST || this == REBUILD_MEMBER;
+    }
+
     boolean isManual() {
         return command.isEmpty();
     }

@@ -15,11 +15,13 @@ import java.util.List;
  *
  * @param others the cluster, at the endpoints of the other members
  * @param recover the command that diagnoses this cluster
+ * @param wrongData whether clients can read wrong data from the member, which therefore leaves even while other voters are down
  */
-public record CheckRejoin(MemberIdentity leaving, RunningCluster others, String recover) implements CheckStep {
+public record CheckRejoin(MemberIdentity leaving, RunningCluster others, String recover, boolean wrongData)
+        implements CheckStep {
 
-    public CheckRejoin(MemberIdentity leaving, RunningCluster others) {
-        this(leaving, others, "recover " + others.name());
+    public CheckRejoin(MemberIdentity leaving, RunningCluster others, boolean wrongData) {
+        this(leaving, others, "recover " + others.name(), wrongData);
     }
 
     @Override
@@ -33,9 +35,12 @@ public record CheckRejoin(MemberIdentity leaving, RunningCluster others, String 
         boolean voterLeaves = members.stream().anyMatch(member -> leaves(member) && member.votes());
         boolean costsVote = members.stream().anyMatch(member -> leaves(member) && member.votes() && answers(member));
         for (MemberState member : members) {
-            if ((voterLeaves && !member.votes()) || (costsVote && !answers(member))) {
+            if ((voterLeaves && !member.votes()) || (costsVote && !wrongData && !answers(member))) {
                 return blockedBy(member);
             }
+        }
+        if (wrongData) {
+            return StepState.done("no other member is a learner");
         }
         return StepState.done(
                 costsVote

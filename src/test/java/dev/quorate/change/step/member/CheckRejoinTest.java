@@ -47,7 +47,19 @@ class CheckRejoinTest {
         assertThat(check("etcd5")).isInstanceOf(StepState.Done.class);
     }
 
+    @Test
+    void aMemberWithWrongDataLeavesWhileAVoterIsDown() throws Exception {
+        cluster.member(4, "etcd4", "http://e4").member(5, "etcd5", "http://e5");
+
+        assertThat(check("etcd2", true)).isInstanceOf(StepState.Done.class);
+    }
+
     private StepState check(String leaving) throws InterruptedException {
-        return new CheckRejoin(LivingMembers.newcomers(leaving).getFirst(), LivingMembers.living(cluster)).inspect();
+        return check(leaving, false);
+    }
+
+    private StepState check(String leaving, boolean wrongData) throws InterruptedException {
+        return new CheckRejoin(LivingMembers.newcomers(leaving).getFirst(), LivingMembers.living(cluster), wrongData)
+                .inspect();
     }
 }

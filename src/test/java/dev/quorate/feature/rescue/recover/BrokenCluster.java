@@ -39,11 +39,8 @@ import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.change.journal.RevisionRecord;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogEnd;
-import dev.quorate.format.datadir.LogEntries;
 import dev.quorate.format.datadir.LogPosition;
-import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.MemberLog;
-import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberHashes;
@@ -156,12 +153,7 @@ final class BrokenCluster {
     }
 
     private BrokenCluster databaseOnly(MemberLog log, long revision) {
-        var database = new MemberDatabase(
-                revision, Optional.empty(), 20_000, database(3, false).cluster());
-        var part = new UsablePart(10, new LogPosition(2, 10), new LogEntries(List.of()));
-        var data =
-                new DataDirectory(log, Optional.of(database), Optional.of("the log is of no use"), Optional.of(part));
-        return dead(ROOM, findings(Optional.of(data), "", List.of()));
+        return dead(ROOM, findings(Optional.of(MemberFixtures.databaseOnly(log, revision)), "", List.of()));
     }
 
     BrokenCluster createdAt(Instant time) {
@@ -292,6 +284,12 @@ final class BrokenCluster {
 
     BrokenCluster saved(LastSnapshot last) {
         snapshot = Optional.of(last);
+        return this;
+    }
+
+    /** The last member is a learner. */
+    BrokenCluster asLearner() {
+        members.add(MemberFixtures.asLearner(members.removeLast()));
         return this;
     }
 

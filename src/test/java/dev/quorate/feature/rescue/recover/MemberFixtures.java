@@ -18,14 +18,17 @@ import dev.quorate.change.evidence.MemberInstallation;
 import dev.quorate.change.evidence.StrayFiles;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogEnd;
+import dev.quorate.format.datadir.LogEntries;
 import dev.quorate.format.datadir.LogPosition;
 import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.session.health.Diagnosis;
+import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,6 +124,22 @@ final class MemberFixtures {
     static Diagnosis ofEndpoints(ClusterEvidence evidence) {
         return DiagnosisRules.diagnose(
                 evidence.state().<ProbeResult>map(state -> state).orElse(new ProbeResult.Nothing(List.of())));
+    }
+
+    static DataDirectory databaseOnly(MemberLog log, long revision) {
+        var database = new MemberDatabase(
+                revision, Optional.empty(), 20_000, database(3, false).cluster());
+        var part = new UsablePart(10, new LogPosition(2, 10), new LogEntries(List.of()));
+        return new DataDirectory(log, Optional.of(database), Optional.of("the log is of no use"), Optional.of(part));
+    }
+
+    static MemberEvidence asLearner(MemberEvidence member) {
+        MemberState was = member.state().orElseThrow();
+        var learner = new Member(
+                was.member().id(), member.name(), List.of(), was.member().clientUrls(), true);
+        var state = new MemberState(learner, was.endpoint(), was.status(), was.failure(), was.latency());
+        return new MemberEvidence(
+                member.name(), Optional.of(state), true, member.host(), member.trouble(), member.findings());
     }
 
     static MemberEvidence with(MemberEvidence member, ExternalManagement custody) {

@@ -16,6 +16,7 @@ import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRenewals;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -170,6 +172,29 @@ class RecoverIT {
                         .scriptSucceeds("recover member " + leader + " --yes; get kept")
                         .output())
                 .contains(VALUE);
+    }
+
+    @Test
+    @Order(1)
+    void keepsAMemberThatCouldNotRejoinBecauseOfALearner() {
+        Waits.await("etcd accepts a learner")
+                .until(() -> program()
+                                .runScript("member add late --learner --peer-urls https://127.0.0.1:1 --yes")
+                                .status()
+                        == 0);
+        String members = program().scriptSucceeds("member list").output();
+
+        Program.Result refused = program().runScript("recover member etcd2 --yes");
+
+        assertThat(refused.error()).anyMatch(line -> line.contains("is still a learner"));
+        assertThat(program().scriptSucceeds("member list").output()).isEqualTo(members);
+        String remove = refused.error().stream()
+                .flatMap(line ->
+                        Pattern.compile("member remove \\w+").matcher(line).results())
+                .findFirst()
+                .orElseThrow()
+                .group();
+        program().scriptSucceeds(remove + " --yes");
     }
 
     @Test
