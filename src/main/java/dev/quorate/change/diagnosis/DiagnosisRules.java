@@ -70,6 +70,7 @@ public final class DiagnosisRules {
             then(KubernetesRules::kubeletsExpired),
             then(KubernetesNodeRules::reinstalled),
             then(KubernetesNodeRules::notAdopted),
+            then(PeerRules::stalledConnections),
             then(PeerRules::blockedPorts),
             then(PeerRules::unresolvedNames),
             then(PeerRules::seenFromHere),

@@ -37,7 +37,8 @@ record MemberAdvice(ClusterEvidence evidence) {
     Advice readLog(MemberEvidence member) {
         return readLogs(
                 List.of(member.name()),
-                "etcd is running on " + member.name() + ", but is not taking part in the cluster; its log shows why");
+                "etcd is running on " + member.name()
+                        + ", but is not taking part in the cluster; its log may show why");
     }
 
     /** @param names empty for the logs of all members */

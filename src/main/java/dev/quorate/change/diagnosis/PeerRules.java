@@ -59,6 +59,32 @@ final class PeerRules {
                         text(links, link -> link.url().text())));
     }
 
+    /**
+     * TCP doubles its pause after each attempt that gets no answer, up to two minutes. A member can therefore stay cut off after the
+     * network has been repaired, and its log does not say why.
+     */
+    static Optional<Verdict> stalledConnections(ClusterEvidence evidence, Diagnosis soFar) {
+        List<PeerLink> links = only(evidence.peers().links(), link -> link.result() == PeerLink.Result.STALLED);
+        boolean unexplained = soFar.advice().stream()
+                .limit(1)
+                .anyMatch(step -> step.action().seeksCause() || step.action() == Action.REPAIR_NETWORK);
+        if (links.isEmpty()
+                || !unexplained
+                || !evidence.peers().blocked(evidence.answering()).isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> hosts = distinct(links, PeerLink::from);
+        List<Cause> causes = new ArrayList<>();
+        for (String host : hosts) {
+            String text = "its open connections to %s are stalled, although new connections succeed"
+                    .formatted(text(only(links, link -> link.from().equals(host)), PeerLink::to));
+            causes.add(Cause.fact(Cause.Kind.PEER_STALLED, host, text));
+        }
+        return Verdict.of(
+                        ClusterCondition.HEALTHY, causes, List.of(evidence.advise(Action.WAIT_FOR_CONNECTIONS, hosts)))
+                .map(verdict -> verdict.placed(Verdict.Placement.FIRST));
+    }
+
     /** This machine may have other name servers and other firewall rules than the members, so these are guesses. */
     static Optional<Verdict> seenFromHere(ClusterEvidence evidence, Diagnosis soFar) {
         List<Cause> guesses = new ArrayList<>();

@@ -132,7 +132,7 @@ final class QuorumRules {
         }
         return Verdict.of(
                 ClusterCondition.LEADERLESS,
-                members.readLogs(List.of(), "shows why the members cannot elect a leader"));
+                members.readLogs(List.of(), "the logs may show why the members cannot elect a leader"));
     }
 
     static Optional<Verdict> wrongOwner(ClusterEvidence evidence) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Resolves peer names and connects to peer ports on the host of a member, all at the same time. */
 public final class HostPeerProbe {
@@ -48,8 +49,17 @@ public final class HostPeerProbe {
         String answer = found.find("reach", url.host() + "/" + url.port()).orElse("the host reported nothing");
         boolean resolved = !hasName(url) || found.find("name", url.host()).isPresent();
         Result result = result(answer, resolved);
+        if (result == Result.CONNECTED && !from.equals(to) && isStalled(url, found)) {
+            result = Result.STALLED;
+        }
         String error = answer.equals("silence") ? "no response" : answer.replaceFirst(".*: ", "");
         return new PeerLink(from, to, url, result, result == Result.UNKNOWN ? answer : error);
+    }
+
+    private static boolean isStalled(Endpoint url, HostInspection found) {
+        String addresses = found.find("name", url.host()).orElse(url.host());
+        return Stream.of(addresses.split(" "))
+                .anyMatch(address -> found.find("stalled", address).isPresent());
     }
 
     /** A name server that does not answer makes the connection attempt time out too. */

@@ -14,6 +14,8 @@ public record PeerLink(String from, String to, Endpoint url, Result result, Stri
     /** What happened to the attempt. */
     public enum Result {
         CONNECTED,
+        /** The attempt succeeded, but the data on an older connection between the two members is not being acknowledged. */
+        STALLED,
         /** Nothing listens there, or a firewall rejects the connection. */
         REFUSED,
         /** The attempt timed out, or there is no route. */

@@ -56,6 +56,10 @@ public enum Action {
             "",
             "repair the network or firewall between {0} and {1}; the members then catch up"
                     + " automatically, and {loss}"),
+    WAIT_FOR_CONNECTIONS(
+            "",
+            "wait up to two minutes, which TCP can take to resume after a network failure, then run recover again;"
+                    + " if the connections are still stalled, check the network for packet loss or a wrong MTU"),
     REPAIR_NAMES("", "make {0} resolve on the hosts of {members} (DNS or /etc/hosts), then run recover again; {loss}"),
     CORRECT_CLOCK("", "correct the clock of {members}, for example with NTP"),
     MAKE_READABLE("", "make the files of {members} readable, then run recover again"),

@@ -26,6 +26,7 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         PORT_IN_USE,
         NAME_UNRESOLVED,
         PEER_UNREACHABLE,
+        PEER_STALLED,
         WILDCARD_URL,
         SETTING_REFUSED,
         WRONG_OWNER,

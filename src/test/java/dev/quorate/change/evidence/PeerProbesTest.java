@@ -36,6 +36,25 @@ class PeerProbesTest {
         assertThat(link.result()).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        10.0.0.2 | 10.0.0.2  | open    | STALLED
+        etcd2    | 10.0.0.2  | open    | STALLED
+        10.0.0.2 | 10.0.0.22 | open    | CONNECTED
+        10.0.0.2 | 10.0.0.2  | silence | UNREACHABLE
+        """)
+    void findsAStalledConnectionToAPeerThatAcceptsNewOnes(
+            String host, String stalled, String connection, Result expected) {
+        var found = new HostInspection(List.of(
+                new Line("name", "etcd2", "10.0.0.2 fd00::2"),
+                new Line("reach", host + "/2380", connection),
+                new Line("stalled", stalled, "7")));
+
+        PeerLink link = HostPeerProbe.link("etcd1", "etcd2", new Endpoint("https://" + host + ":2380"), found);
+
+        assertThat(link.result()).isEqualTo(expected);
+    }
+
     @Test
     void readsTheMemberListOfAPeerPort() {
         String page = """

@@ -2,6 +2,16 @@
 # Names and ports are tried all at once. A port that refuses is reached as well as one that answers: nobody listens
 # there yet. timeout ends with 124 where nothing comes back. That it refuses is read from bash's message, in English.
 export LC_ALL=C
+
+# Prints the other end of each open connection on port $1 whose data was sent again three times or more without an answer.
+stalled() {
+    ss -tno state established "( sport = :$1 or dport = :$1 )" 2>/dev/null | awk '$5 ~ /^timer:.on,/ {
+        split($5, timer, ",")
+        sub(/:[0-9]+$/, "", $4); gsub(/[][]/, "", $4); sub(/^::ffff:/, "", $4)
+        if (timer[3] + 0 >= 3) print "stalled", $4, timer[3] + 0
+    }'
+}
+
 echo "uid . $(id -u)"
 if [ -d /run/systemd/system ]; then
     echo 'init . systemd'
@@ -28,6 +38,7 @@ for query; do
         [ $? -ne 124 ] || said=silence
         # shellcheck disable=SC2086 # words for one line
         echo "reach $what" $said
+        stalled "${what##*/}"
     } & ;;
     esac
 done

@@ -17,6 +17,9 @@ final class StatedCauses {
     private final Function<Kind, Set<String>> victims;
     private final Set<Kind> named = EnumSet.noneOf(Kind.class);
 
+    /** Connections stay stalled for a while after the fault has ended. */
+    private boolean networkFailed;
+
     /** @param victims the members that a kind of fault affects now */
     StatedCauses(Function<Kind, Set<String>> victims) {
         this.victims = victims;
@@ -24,6 +27,7 @@ final class StatedCauses {
 
     /** @param repairing whether an advised command has run, which may have removed a member or replaced its files */
     void judge(Report report, boolean repairing) {
+        networkFailed |= any(Kind.PARTITION, Kind.ONE_WAY_BLOCK, Kind.HOST_BACK_LATER, Kind.NEW_ADDRESS);
         for (Cause cause : report.facts()) {
             Rules.require(
                     6,
@@ -50,6 +54,7 @@ final class StatedCauses {
             case CLOCK_WRONG -> hit(cause, Kind.CLOCK_SKEW);
             case NAME_UNRESOLVED -> hit(cause, Kind.UNRESOLVED_NAMES);
             case PEER_UNREACHABLE -> hit(cause, Kind.ONE_WAY_BLOCK, Kind.NEW_ADDRESS) || any(Kind.PARTITION);
+            case PEER_STALLED -> networkFailed;
             case WRONG_OWNER -> hit(cause, Kind.WRONG_OWNER);
             case SETTING_REFUSED -> hit(cause, Kind.MISTYPED_SETTING);
             case CONFIGURATION_DIFFERS -> hit(cause, Kind.MISTYPED_SETTING) || any(Kind.NEW_ADDRESS) || repairing;

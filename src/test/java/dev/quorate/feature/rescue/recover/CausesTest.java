@@ -101,6 +101,40 @@ class CausesTest {
     }
 
     @Test
+    void stalledConnectionsAreWaitedForBeforeAnotherCauseIsSought() {
+        PeerLink stalled = link("etcd3", "etcd1", Result.STALLED);
+        BrokenCluster hanging = new BrokenCluster().serving().serving().unanswering();
+        BrokenCluster cutOff = new BrokenCluster().serving().serving().leaderless(2, 10);
+
+        for (BrokenCluster cluster : List.of(hanging, cutOff)) {
+            Diagnosis found = cluster.with(stalled).diagnosis();
+
+            assertThat(facts(found).getFirst()).startsWith("etcd3: its open connections to etcd1 are stalled");
+            assertThat(found.steps()).extracting(Advice::action).containsExactly(Action.WAIT_FOR_CONNECTIONS);
+        }
+    }
+
+    @Test
+    void stalledConnectionsDoNotDelayARepair() {
+        PeerLink stalled = link("etcd2", "etcd1", Result.STALLED);
+        Diagnosis stopped = new BrokenCluster()
+                .serving()
+                .serving()
+                .stopped(2, 10)
+                .with(stalled)
+                .diagnosis();
+        Diagnosis blocked = new BrokenCluster()
+                .serving()
+                .serving()
+                .unanswering()
+                .with(stalled, link("etcd1", "etcd3", Result.UNREACHABLE))
+                .diagnosis();
+
+        assertThat(actions(stopped)).containsExactly(Action.START_MEMBERS);
+        assertThat(actions(blocked)).containsExactly(Action.REPAIR_NETWORK);
+    }
+
+    @Test
     void whatStopsOtherRepairsComesBeforeThem() {
         Diagnosis found = new BrokenCluster()
                 .serving()
