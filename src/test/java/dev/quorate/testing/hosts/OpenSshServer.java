@@ -154,11 +154,18 @@ public final class OpenSshServer implements AutoCloseable {
         for (String type : List.of("ed25519", "ecdsa", "rsa")) {
             Path key = hostKey(folder, type);
             if (!Files.exists(key)) {
-                Shell.run(folder, List.of("ssh-keygen", "-q", "-t", type, "-N", "", "-f", key.toString()));
+                Shell.run(
+                        folder,
+                        List.of("ssh-keygen", "-q", "-t", type, "-b", bits(type), "-N", "", "-f", key.toString()));
             }
             lines.add("HostKey " + key);
         }
         Files.write(folder.resolve("sshd_config"), lines);
+    }
+
+    /** The size of a test's key of this type. An RSA key of the default size takes seconds to generate. */
+    public static String bits(String type) {
+        return type.equals("rsa") ? "2048" : "256";
     }
 
     private static void addUsers(Path folder) throws IOException {

@@ -46,6 +46,8 @@ record LoopbackLogin(OpenSshServer server, Path home) {
                             "-q",
                             "-t",
                             type,
+                            "-b",
+                            OpenSshServer.bits(type),
                             "-N",
                             passphrase,
                             "-f",

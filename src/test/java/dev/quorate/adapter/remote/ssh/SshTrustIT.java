@@ -48,7 +48,6 @@ class SshTrustIT {
     static void createKeys() {
         for (String type : TYPES) {
             for (String name : List.of("host_" + type, "authority_" + type)) {
-                String bits = type.equals("rsa") ? "2048" : "256";
                 Shell.run(
                         keys,
                         List.of(
@@ -57,7 +56,7 @@ class SshTrustIT {
                                 "-t",
                                 type,
                                 "-b",
-                                bits,
+                                OpenSshServer.bits(type),
                                 "-N",
                                 "",
                                 "-f",
