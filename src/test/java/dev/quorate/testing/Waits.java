@@ -2,10 +2,13 @@ package dev.quorate.testing;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.pollinterval.PollInterval;
 
 /** Awaitility as tests need it: it looks at once and often, and is patient enough for a busy machine. */
 public final class Waits {
@@ -17,9 +20,20 @@ public final class Waits {
         return Awaitility.await(what)
                 .atMost(Duration.ofSeconds(60))
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(20))
+                .pollInterval(asLongAsTheLastLook())
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions();
+    }
+
+    /** A condition that runs a whole command would otherwise take the processor from the work that it waits for. */
+    private static PollInterval asLongAsTheLastLook() {
+        var lookBegan = new AtomicLong();
+        return (count, _) -> {
+            long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+            long pause = Math.clamp(count == 1 ? 0 : now - lookBegan.get(), 20, 500);
+            lookBegan.set(now + pause);
+            return Duration.ofMillis(pause);
+        };
     }
 
     /** Waits for something that {@code child} does, and fails as soon as the child has exited without doing it. */
