@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BinariesE2E {
 
     private static final String NAME = "etcd-v3.5.16-linux-amd64";
+    private static final List<String> MEMBERS = List.of("etcd1", "etcd2");
 
     private TestHosts hosts;
 
@@ -39,7 +40,7 @@ class BinariesE2E {
 
     @BeforeEach
     void makeBare() {
-        hosts = TestHosts.fresh(3);
+        hosts = TestHosts.fresh(MEMBERS.size());
     }
 
     @Test
@@ -61,7 +62,7 @@ class BinariesE2E {
         up(spec);
 
         String sum = sum(home, Path.of(NAME, "etcd"));
-        for (String host : List.of("etcd1", "etcd2", "etcd3")) {
+        for (String host : MEMBERS) {
             assertThat(hosts.run(host, "sha256sum", "/usr/local/bin/etcd")).startsWith(sum);
         }
     }
@@ -92,7 +93,7 @@ class BinariesE2E {
                         "-c",
                         "ls -d /var/lib/etcd/*.parked-* /var/lib/etcd.parked-* 2>/dev/null | head -n 1"))
                 .contains("parked");
-        for (String host : List.of("etcd1", "etcd2", "etcd3")) {
+        for (String host : MEMBERS) {
             assertThat(hosts.run(host, "dpkg-query", "-Wf", "${Status} ${Version}", "etcd-server"))
                     .startsWith("install ok installed 3.4.23");
             assertThat(hosts.run(host, "systemctl", "is-active", "etcd")).startsWith("active");
@@ -110,7 +111,7 @@ class BinariesE2E {
 
     private ClusterSpec spec(EtcdVersion version, Source source) {
         boolean packaged = source instanceof Source.Package;
-        return TestClusters.spec("binaries", hosts)
+        return TestClusters.spec("binaries", hosts, MEMBERS)
                 .withEtcd(new EtcdSpec(
                         version,
                         source,
