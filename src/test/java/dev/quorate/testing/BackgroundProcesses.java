@@ -26,7 +26,8 @@ public final class BackgroundProcesses implements AutoCloseable {
                 "XDG_RUNTIME_DIR",
                 runtime.toString(),
                 "QUORATE_JAVA_OPTIONS",
-                "-Xlog:gc:file=" + starts + "/%p::filecount=0");
+                System.getenv().getOrDefault("QUORATE_JAVA_OPTIONS", "") + " -Xlog:gc:file=" + starts
+                        + "/%p::filecount=0");
     }
 
     /** How many JVMs have been started, kept or not. */

@@ -95,7 +95,8 @@ public final class BuiltProgram {
         builder.environment().remove("SSH_AUTH_SOCK");
         builder.environment().remove(S3Server.CA_VARIABLE);
         if (Files.exists(home.resolve("hosts"))) {
-            builder.environment().put("QUORATE_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + home.resolve("hosts"));
+            String names = " -Djdk.net.hosts.file=" + home.resolve("hosts");
+            builder.environment().merge("QUORATE_JAVA_OPTIONS", names, String::concat);
         }
         return builder;
     }
