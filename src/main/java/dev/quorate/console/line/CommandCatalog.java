@@ -2,9 +2,8 @@ package dev.quorate.console.line;
 
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
-import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
+import java.io.Writer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -12,13 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.shell.core.InputReader;
 import org.springframework.shell.core.command.CommandContext;
+import org.springframework.shell.core.command.CommandExecutionException;
+import org.springframework.shell.core.command.CommandExecutor;
 import org.springframework.shell.core.command.CommandRegistry;
+import org.springframework.shell.core.command.ParsedInput;
 
 /** All commands. Spring Shell's registry holds them; the tree of their words is an index for binding, help and completion. */
 public final class CommandCatalog {
 
     private final CommandRegistry registry = new CommandRegistry();
+    private final CommandExecutor executor = new CommandExecutor(registry);
     private final CommandNode root = CommandNode.root();
 
     /** The registry goes through all commands for each name. */
@@ -54,12 +58,8 @@ public final class CommandCatalog {
 
     /** The command with exactly these words, or with this alias. */
     public Optional<CommandSpec> find(String words) {
-        return named(words).map(QuorateCommand::spec);
-    }
-
-    private Optional<QuorateCommand> named(String words) {
-        return Optional.ofNullable(
-                found.computeIfAbsent(words, _ -> (QuorateCommand) registry.getCommandByName(words)));
+        return Optional.ofNullable(found.computeIfAbsent(words, _ -> (QuorateCommand) registry.getCommandByName(words)))
+                .map(QuorateCommand::spec);
     }
 
     /** The commands that help lists, in the order they were declared, under the headings of {@link HelpGroups}. */
@@ -78,17 +78,18 @@ public final class CommandCatalog {
         return shownColumns;
     }
 
-    /** The context in which {@code line} runs: its options and arguments, all commands, its output and its invocation. */
-    public CommandContext context(ParsedCommand line, OutputStream output, Invocation invocation) {
-        PrintWriter writer = new PrintWriter(output, false, StandardCharsets.UTF_8);
-        return new CommandContext(ParsedInputs.of(line), registry, writer, new LineInput(invocation));
-    }
-
-    /** Runs the command of {@code context}. Spring Shell's executor is not used, because it wraps what a command throws. */
-    public void execute(CommandContext context) throws Exception {
-        String words = ParsedInputs.words(context.parsedInput());
-        named(words)
-                .orElseThrow(() -> new IllegalArgumentException(words + " is not in the catalog"))
-                .execute(context);
+    /**
+     * Has Spring Shell run {@code command}. Spring Shell gets only the name: the {@link Binder} has parsed the flags and
+     * arguments, and the handler reads and writes through {@code invocation}.
+     */
+    public void execute(CommandSpec command, Invocation invocation) throws Exception {
+        ParsedInput name = new ParsedInput(command.words(), List.of(), List.of(), List.of());
+        CommandContext context =
+                new CommandContext(name, registry, new PrintWriter(Writer.nullWriter()), new InputReader() {});
+        try {
+            ScopedValue.where(QuorateCommand.INVOCATION, invocation).call(() -> executor.execute(context));
+        } catch (CommandExecutionException e) {
+            throw e.getCause() instanceof Exception thrown ? thrown : e;
+        }
     }
 }

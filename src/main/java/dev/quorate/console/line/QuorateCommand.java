@@ -7,11 +7,13 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.ByteProgressText;
 import org.springframework.shell.core.command.AbstractCommand;
 import org.springframework.shell.core.command.CommandContext;
-import org.springframework.shell.core.command.CommandOption;
 import org.springframework.shell.core.command.ExitStatus;
 
 /** A declared command in Spring Shell's registry. */
 final class QuorateCommand extends AbstractCommand {
+
+    /** A {@link CommandContext} holds only text and cannot be extended, so the typed values are bound for the call. */
+    static final ScopedValue<Invocation> INVOCATION = ScopedValue.newInstance();
 
     private final CommandSpec spec;
     private final int position;
@@ -33,15 +35,9 @@ final class QuorateCommand extends AbstractCommand {
         return position;
     }
 
-    /** The binder turns a request for help into the {@code help} command. What is left, {@code --help=false}, is none. */
-    @Override
-    protected boolean isHelp(CommandOption option) {
-        return false;
-    }
-
     @Override
     public ExitStatus doExecute(CommandContext context) throws Exception {
-        Invocation command = LineInput.invocationIn(context);
+        Invocation command = INVOCATION.get();
         ByteProgress.observed(
                 command.statusRow().map(ByteProgressText::new).orElseGet(() -> ByteProgressText.asLines(command::note)),
                 () -> LoadNotice.observed(command::note, () -> spec.handler().run(command)));

@@ -61,7 +61,7 @@ public final class CommandInvocation implements Invocation, PositionalWords {
 
     /** Runs the line's command, which is one of {@code catalog}. */
     void runIn(CommandCatalog catalog) throws Exception {
-        catalog.execute(catalog.context(line, streams.out(), this));
+        catalog.execute(line.command(), this);
     }
 
     /** The columns of the last table that was printed without filters; empty if there was none. */
