@@ -144,12 +144,12 @@ _quorate_at() { # what may stand at a place among the command words
         also=(list)
         ;;
     'kube ls')
-        flags=(--namespace --rev --etcd-prefix)
-        kinds=('--namespace=live' '-n=live' '--rev=live' '--etcd-prefix=live' '1=live')
+        flags=(--namespace --rev --snapshot --etcd-prefix)
+        kinds=('--namespace=live' '-n=live' '--rev=live' '--snapshot=live' '--etcd-prefix=live' '1=live')
         ;;
     'kube get')
-        flags=(--namespace --output --show-secrets --show-managed-fields --rev --etcd-prefix)
-        kinds=('--namespace=live' '-n=live' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--etcd-prefix=live' '1=live' '2=live')
+        flags=(--namespace --output --show-secrets --show-managed-fields --rev --snapshot --etcd-prefix)
+        kinds=('--namespace=live' '-n=live' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--snapshot=live' '--etcd-prefix=live' '1=live' '2=live')
         ;;
     'kube masterleases')
         flags=(--etcd-prefix)
@@ -164,8 +164,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     'kube list')
-        flags=(--namespace --rev --etcd-prefix)
-        kinds=('--namespace=live' '-n=live' '--rev=live' '--etcd-prefix=live' '1=live')
+        flags=(--namespace --rev --snapshot --etcd-prefix)
+        kinds=('--namespace=live' '-n=live' '--rev=live' '--snapshot=live' '--etcd-prefix=live' '1=live')
         ;;
     member)
         words=(list add remove update promote replace)

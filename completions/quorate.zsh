@@ -144,12 +144,12 @@ _quorate_at() { # what may stand at a place among the command words
         also=(list)
         ;;
     'kube ls')
-        flags=('--namespace:namespace of the objects' '--rev:the revision to read; 0 means the current revision' '--etcd-prefix:the API server'\''s --etcd-prefix')
-        kinds=('--namespace=live' '-n=live' '--rev=live' '--etcd-prefix=live' '1=live')
+        flags=('--namespace:namespace of the objects' '--rev:the revision to read; 0 means the current revision' '--snapshot:read this snapshot or continuous backup instead of the cluster' '--etcd-prefix:the API server'\''s --etcd-prefix')
+        kinds=('--namespace=live' '-n=live' '--rev=live' '--snapshot=live' '--etcd-prefix=live' '1=live')
         ;;
     'kube get')
-        flags=('--namespace:namespace of the objects' '--output:format, as in kubectl (default yaml)' '--show-secrets:show the data and annotations of a secret' '--show-managed-fields:show metadata.managedFields' '--rev:the revision to read; 0 means the current revision' '--etcd-prefix:the API server'\''s --etcd-prefix')
-        kinds=('--namespace=live' '-n=live' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--etcd-prefix=live' '1=live' '2=live')
+        flags=('--namespace:namespace of the objects' '--output:format, as in kubectl (default yaml)' '--show-secrets:show the data and annotations of a secret' '--show-managed-fields:show metadata.managedFields' '--rev:the revision to read; 0 means the current revision' '--snapshot:read this snapshot or continuous backup instead of the cluster' '--etcd-prefix:the API server'\''s --etcd-prefix')
+        kinds=('--namespace=live' '-n=live' '--output=:yaml json' '-o=:yaml json' '--rev=live' '--snapshot=live' '--etcd-prefix=live' '1=live' '2=live')
         ;;
     'kube masterleases')
         flags=('--etcd-prefix:the API server'\''s --etcd-prefix')
@@ -164,8 +164,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     'kube list')
-        flags=('--namespace:namespace of the objects' '--rev:the revision to read; 0 means the current revision' '--etcd-prefix:the API server'\''s --etcd-prefix')
-        kinds=('--namespace=live' '-n=live' '--rev=live' '--etcd-prefix=live' '1=live')
+        flags=('--namespace:namespace of the objects' '--rev:the revision to read; 0 means the current revision' '--snapshot:read this snapshot or continuous backup instead of the cluster' '--etcd-prefix:the API server'\''s --etcd-prefix')
+        kinds=('--namespace=live' '-n=live' '--rev=live' '--snapshot=live' '--etcd-prefix=live' '1=live')
         ;;
     member)
         next=('list:Lists the members of the cluster' 'add:Adds a member, which counts toward the quorum even before it has started' 'remove:Removes a member permanently' 'update:Changes the peer URLs of a member' 'promote:Promotes a learner to a voting member' 'replace:Replaces a member whose disk or host is lost')

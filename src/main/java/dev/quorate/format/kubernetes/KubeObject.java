@@ -19,6 +19,9 @@ public final class KubeObject implements KubeValue {
         JSON
     }
 
+    private static final List<String> SET_BY_SERVER =
+            List.of("creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation", "selfLink");
+
     private final ObjectNode content;
     private final Encoding encoding;
     private final List<String> unknownFields;
@@ -96,6 +99,36 @@ public final class KubeObject implements KubeValue {
     /** Without the record of which client set which field, which kubectl also leaves out by default. */
     public KubeObject withoutManagedFields() {
         return withMetadata(metadata -> metadata.remove("managedFields"));
+    }
+
+    /** Without the two fields that make {@code kubectl apply} fail if the object has changed or was created again. */
+    public KubeObject withoutIdentity() {
+        return withMetadata(metadata -> metadata.remove(List.of("uid", "resourceVersion")));
+    }
+
+    /** Without what the API server sets, so that {@code kubectl apply} can create the object or reset it. */
+    public KubeObject forApply() {
+        return withoutIdentity()
+                .withMetadata(metadata -> metadata.remove(SET_BY_SERVER))
+                .changed(copy -> {
+                    copy.remove("status");
+                    if (description().equals("batch/v1 Job")
+                            && !copy.at("/spec/manualSelector").asBoolean()) {
+                        removeGeneratedSelector(copy);
+                    }
+                });
+    }
+
+    /** The selector and the labels of a Job contain its UID, and the API server rejects those of another Job. */
+    private static void removeGeneratedSelector(ObjectNode job) {
+        if (job.path("spec") instanceof ObjectNode spec) {
+            spec.remove("selector");
+        }
+        for (String path : List.of("/metadata/labels", "/spec/template/metadata/labels")) {
+            if (job.at(path) instanceof ObjectNode labels) {
+                labels.remove(List.of("controller-uid", "batch.kubernetes.io/controller-uid"));
+            }
+        }
     }
 
     /** The resource version is not stored: it is the revision at which the key was last changed. */

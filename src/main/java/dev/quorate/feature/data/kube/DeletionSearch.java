@@ -52,7 +52,7 @@ record DeletionSearch(EtcdClient client, KubeRegistry now, WantedObject wanted) 
     /** @throws OperatorException if it is missing; if it was deleted a moment ago, the hint names the revision that has it */
     KubeObject objectOrHint() throws InterruptedException {
         try {
-            return now.object(now.resource(wanted.resource()), wanted.namespace(), wanted.name());
+            return wanted.read(now);
         } catch (OperatorException e) {
             throw now.revision() == 0 && e.failure().exitCode() == ExitCode.MISSING ? explained(e) : e;
         }

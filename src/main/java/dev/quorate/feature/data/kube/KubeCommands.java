@@ -3,6 +3,8 @@ package dev.quorate.feature.data.kube;
 import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.history.ClusterPast;
+import dev.quorate.change.history.SnapshotPast;
 import dev.quorate.format.kubernetes.KubeObject;
 import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.kernel.command.Argument;
@@ -13,10 +15,13 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.Connections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** {@code kube ls|get|masterleases}. */
 final class KubeCommands implements CommandGroup {
@@ -54,9 +59,16 @@ final class KubeCommands implements CommandGroup {
     private static final Flag<Boolean> SECRETS = Flag.bool("show-secrets", "show the data and annotations of a secret");
     private static final Flag<Boolean> MANAGED = Flag.bool("show-managed-fields", "show metadata.managedFields");
 
-    private final Connections connections;
+    private static final Flag<Optional<String>> SNAPSHOT = Flag.optional(
+            "snapshot",
+            ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
+            "read this snapshot or continuous backup instead of the cluster");
 
-    KubeCommands(Connections connections) {
+    private final Connections connections;
+    private final Supplier<ClusterPast> past;
+
+    KubeCommands(Connections connections, Supplier<ClusterPast> past) {
+        this.past = past;
         this.connections = connections;
     }
 
@@ -74,18 +86,19 @@ final class KubeCommands implements CommandGroup {
                                   kube ls configmaps | sort size desc | head 10
                                 """)
                         .arguments(RESOURCE)
-                        .flags(NAMESPACE, ALL, REVISION, PREFIX)
+                        .flags(NAMESPACE, ALL, REVISION, SNAPSHOT, PREFIX)
                         .runs(this::list),
                 command("kube get", "Shows a Kubernetes object as YAML")
                         .details("""
-                                Works without an API server and without quorum. The object is shown as it is stored, in the API version in which it was written. Without -n, the namespace is default. Secrets are masked.
+                                Works without an API server and without quorum. The object is shown as it is stored, in the API version in which it was written. Without -n, the namespace is default. Secrets are masked. With --snapshot, the fields that the API server sets are omitted, so that kubectl apply accepts the output.
 
                                   kube get pods/web -n shop
+                                  kube get deploy/web -n shop --snapshot backup.db > web.yaml
                                   kube get node node1 -o json
                                   kube get secrets/db -n shop --show-secrets
                                 """)
                         .arguments(OBJECT, NAME)
-                        .flags(NAMESPACE, OUTPUT, SECRETS, MANAGED, REVISION, PREFIX)
+                        .flags(NAMESPACE, OUTPUT, SECRETS, MANAGED, REVISION, SNAPSHOT, PREFIX)
                         .inScripts(line -> wanted(line.get(OBJECT), line))
                         .runs(this::get),
                 command("kube masterleases", "Lists the registered API servers and finds stale ones")
@@ -106,8 +119,26 @@ final class KubeCommands implements CommandGroup {
         return new KubeRegistry(connections.client().keys(), line.get(PREFIX), line.get(REVISION));
     }
 
-    private void list(Invocation line) {
-        KubeRegistry registry = registry(line);
+    /** Does not connect to the cluster. */
+    private void readSnapshot(Invocation line, String word, Consumer<KubeRegistry> reader) throws InterruptedException {
+        Optional<Long> revision = Optional.of(line.get(REVISION)).filter(number -> number != 0);
+        try (SnapshotPast snapshot = past.get().inSnapshots().of(word, Optional.empty(), revision, line::note)) {
+            snapshot.file().requireUnchanged();
+            try (SnapshotRanges ranges = new SnapshotRanges(snapshot, line.get(PREFIX))) {
+                reader.accept(ranges.registry());
+            }
+        }
+    }
+
+    private void list(Invocation line) throws InterruptedException {
+        if (line.get(SNAPSHOT).isPresent()) {
+            readSnapshot(line, line.get(SNAPSHOT).get(), registry -> list(line, registry));
+        } else {
+            list(line, registry(line));
+        }
+    }
+
+    private static void list(Invocation line, KubeRegistry registry) {
         Optional<KubeResource> resource = line.get(RESOURCE).map(registry::resource);
         if (resource.isEmpty()) {
             line.print(ResourceSizesView.of(registry, line.get(NAMESPACE)));
@@ -121,8 +152,27 @@ final class KubeCommands implements CommandGroup {
 
     private void get(Invocation line) throws InterruptedException {
         WantedObject wanted = wanted(line.get(OBJECT), line);
-        KubeObject object = new DeletionSearch(connections.client(), registry(line), wanted).objectOrHint();
-        object = line.get(SECRETS) ? object : object.masked();
+        if (line.get(SNAPSHOT).isPresent()) {
+            readSnapshot(
+                    line,
+                    line.get(SNAPSHOT).get(),
+                    registry -> show(line, wanted.read(registry).forApply()));
+            return;
+        }
+        KubeRegistry registry = registry(line);
+        KubeObject object = new DeletionSearch(connections.client(), registry, wanted).objectOrHint();
+        boolean outdated =
+                registry.revision() != 0 && isYaml(line) && wanted.isReplacedIn(registry.atRevision(0), object);
+        show(line, outdated ? object.withoutIdentity() : object);
+    }
+
+    private static boolean isYaml(Invocation line) {
+        return line.get(OUTPUT).orElse(KubeObjectView.Output.YAML) == KubeObjectView.Output.YAML
+                && line.format() != OutputFormat.JSON;
+    }
+
+    private static void show(Invocation line, KubeObject stored) {
+        KubeObject object = line.get(SECRETS) ? stored : stored.masked();
         object = line.get(MANAGED) ? object : object.withoutManagedFields();
         line.print(new KubeObjectView(object.tree(), line.get(OUTPUT).orElse(KubeObjectView.Output.YAML)));
         object.remarks(!line.get(SECRETS)).forEach(line::note);

@@ -12,7 +12,7 @@ import java.util.Map;
 public record KubeFeature(SharedServices shared) implements Feature {
     @Override
     public List<CommandGroup> commands() {
-        return List.of(new KubeCommands(shared.connections()), new KubeRepairCommands(shared));
+        return List.of(new KubeCommands(shared.connections(), shared::past), new KubeRepairCommands(shared));
     }
 
     @Override

@@ -22,16 +22,21 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * The keys of a Kubernetes cluster. They are read from one member, so that no quorum is needed.
+ * The keys of a Kubernetes cluster at one time. They are read from a snapshot or from one member, so that no quorum is needed. Paths
+ * are without the API server's prefix.
  *
  * @param prefix of all keys; a slash is added to its end if there is none
  * @param revision to read at, 0 for the newest
  */
-record KubeRegistry(Keys keys, String prefix, long revision) implements ObjectStore {
+record KubeRegistry(KeyReader keys, String prefix, long revision) {
     private static final int NAMESPACES_NAMED = 5;
 
     KubeRegistry {
         prefix = prefix.endsWith("/") ? prefix : prefix + "/";
+    }
+
+    KubeRegistry(Keys cluster, String prefix, long revision) {
+        this(KeyReader.of(cluster), prefix, revision);
     }
 
     /** @param namespace empty for an object that belongs to none */
@@ -48,15 +53,13 @@ record KubeRegistry(Keys keys, String prefix, long revision) implements ObjectSt
         return new KubeRegistry(keys, prefix, other);
     }
 
-    @Override
-    public Optional<StoredObject> at(String path) {
-        return keys.range(request(KeyRange.single(Bytes.of(prefix + path)))).keyValues().stream()
+    Optional<StoredObject> at(String path) {
+        return keys.range(request(KeyRange.single(Bytes.of(prefix + path)))).stream()
                 .findFirst()
                 .map(stored -> StoredObject.of(stored, prefix));
     }
 
-    @Override
-    public void eachBelow(String path, Consumer<StoredObject> reader) {
+    void eachBelow(String path, Consumer<StoredObject> reader) {
         try (RangePages objects = below(path)) {
             objects.keyValues().forEach(stored -> reader.accept(StoredObject.of(stored, prefix)));
         }
@@ -69,7 +72,7 @@ record KubeRegistry(Keys keys, String prefix, long revision) implements ObjectSt
 
     /** The names of the first {@code most} objects whose keys continue with {@code path}. No values are read. */
     List<ObjectName> namesBelow(String path, int most) {
-        return keys.range(request(range(path)).withLimit(most).withKeysOnly(true)).keyValues().stream()
+        return keys.range(request(range(path)).withLimit(most).withKeysOnly(true)).stream()
                 .map(this::nameOf)
                 .toList();
     }
@@ -104,8 +107,7 @@ record KubeRegistry(Keys keys, String prefix, long revision) implements ObjectSt
     }
 
     /** Reads one key of each resource. */
-    @Override
-    public List<KubeResource> resources() {
+    List<KubeResource> resources() {
         Set<KubeResource> found = new LinkedHashSet<>();
         Optional<KeyValue> next = first(range(""));
         while (next.isPresent()) {
@@ -172,7 +174,7 @@ record KubeRegistry(Keys keys, String prefix, long revision) implements ObjectSt
     }
 
     private Optional<KeyValue> first(KeyRange range) {
-        return keys.range(request(range).withLimit(1).withKeysOnly(true)).keyValues().stream()
+        return keys.range(request(range).withLimit(1).withKeysOnly(true)).stream()
                 .findFirst();
     }
 

@@ -24,7 +24,7 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
     private static final int NAMED = 5;
 
     /** @param root the wanted object in {@code source} */
-    static ObjectRestore of(StoredObject root, ObjectStore source, ObjectStore now, String from, boolean overwrite) {
+    static ObjectRestore of(StoredObject root, KubeRegistry source, KubeRegistry now, String from, boolean overwrite) {
         requireRestorable(root, now, from);
         RestoredObjects objects = RestoredObjects.of(root, source, now, overwrite);
         List<StoredObject> written =
@@ -32,7 +32,7 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
         return new ObjectRestore(objects, new RestoreWarnings(written, source, now, from).all(), from);
     }
 
-    private static void requireRestorable(StoredObject root, ObjectStore now, String from) {
+    private static void requireRestorable(StoredObject root, KubeRegistry now, String from) {
         if (root.stored().lease() != 0) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

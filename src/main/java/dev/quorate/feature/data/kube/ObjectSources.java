@@ -54,8 +54,8 @@ record ObjectSources(
         snapshot.file().requireUnchanged();
         String flags = "--snapshot " + Quoting.of(snapshot.name())
                 + (snapshot.revision() == 0 ? "" : " --rev " + snapshot.revision());
-        try (SnapshotObjects objects = new SnapshotObjects(snapshot, now.prefix())) {
-            return from(objects, flags, overwrite);
+        try (SnapshotRanges objects = new SnapshotRanges(snapshot, now.prefix())) {
+            return from(objects.registry(), flags, overwrite);
         }
     }
 
@@ -98,7 +98,7 @@ record ObjectSources(
                 useSnapshot());
     }
 
-    private ObjectRestore from(ObjectStore source, String flag, boolean overwrite) {
+    private ObjectRestore from(KubeRegistry source, String flag, boolean overwrite) {
         Optional<StoredObject> root = wanted.in(source);
         if (root.isEmpty() || root.get().isTerminating()) {
             throw OperatorException.of(
@@ -142,7 +142,7 @@ record ObjectSources(
             return "%s; specify a snapshot that contains it: %sFILE"
                     .formatted(
                             all.isEmpty()
-                                    ? "there is no snapshot of this cluster on this machine"
+                                    ? "the snapshot directory of this cluster is empty"
                                     : "the newest snapshots on this machine do not contain it",
                             line);
         }
@@ -155,9 +155,11 @@ record ObjectSources(
     /** A snapshot that cannot be read does not have it. */
     private boolean hasIt(String name) {
         try (OpenedSnapshot snapshot = folder().open(name);
-                SnapshotObjects objects =
-                        new SnapshotObjects(new SnapshotPast(name, snapshot.file(), 0, () -> {}), now.prefix())) {
-            return wanted.in(objects).filter(found -> !found.isTerminating()).isPresent();
+                SnapshotRanges objects =
+                        new SnapshotRanges(new SnapshotPast(name, snapshot.file(), 0, () -> {}), now.prefix())) {
+            return wanted.in(objects.registry())
+                    .filter(found -> !found.isTerminating())
+                    .isPresent();
         } catch (OperatorException e) {
             return false;
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -15,11 +16,11 @@ import java.util.stream.Stream;
  *
  * @param from the flag that names the source, for lines in hints
  */
-record RestoreWarnings(List<StoredObject> restored, ObjectStore source, ObjectStore now, String from) {
+record RestoreWarnings(List<StoredObject> restored, KubeRegistry source, KubeRegistry now, String from) {
     private static final String SERVICES = "services/specs/";
 
     List<String> all() {
-        return Stream.of(otherCluster(), definitions(), owners(), volumes(), addresses(), encryption())
+        return Stream.of(otherCluster(), definitions(), owners(), volumes(), addresses(), nodePorts(), encryption())
                 .flatMap(each -> each)
                 .map(text -> "warning: " + text)
                 .toList();
@@ -111,10 +112,32 @@ record RestoreWarnings(List<StoredObject> restored, ObjectStore source, ObjectSt
     }
 
     private static Stream<String> allocations(StoredObject service) {
-        return Stream.concat(
-                        service.texts("spec", "clusterIPs").stream(),
-                        service.texts("spec", "ports", "nodePort").stream())
-                .filter(each -> !Set.of("", "None", "0").contains(each));
+        return Stream.concat(service.texts("spec", "clusterIPs").stream(), nodePorts(service))
+                .filter(each -> !Set.of("", "None").contains(each));
+    }
+
+    private static Stream<String> nodePorts(StoredObject service) {
+        return Stream.of(service.texts("spec", "ports", "nodePort"), service.texts("spec", "healthCheckNodePort"))
+                .flatMap(List::stream)
+                .filter(port -> !port.equals("0"));
+    }
+
+    /** The API server keeps a bitmap of the ports in use, and compares it with the Services at its start and every 3 minutes. */
+    private Stream<String> nodePorts() {
+        Set<String> ports = restored.stream()
+                .filter(object -> object.path().startsWith(SERVICES))
+                .flatMap(RestoreWarnings::nodePorts)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (!ports.isEmpty()) {
+            now.eachBelow(SERVICES, existing -> nodePorts(existing).forEach(ports::remove));
+        }
+        if (ports.isEmpty()) {
+            return Stream.empty();
+        }
+        return Stream.of(("Kubernetes needs up to 3 minutes to reserve the restored node ports (%s), and can give"
+                        + " them to another Service until then; do not create NodePort or LoadBalancer Services"
+                        + " during that time")
+                .formatted(String.join(", ", ports)));
     }
 
     /** One value that the API server cannot decrypt makes it fail to list the whole resource. */

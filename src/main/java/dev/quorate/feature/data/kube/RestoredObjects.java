@@ -68,7 +68,7 @@ record RestoredObjects(List<Entry> entries) implements TableView {
     }
 
     /** @param root the wanted object in {@code source}; of a namespace, all objects in it follow */
-    static RestoredObjects of(StoredObject root, ObjectStore source, ObjectStore now, boolean overwrite) {
+    static RestoredObjects of(StoredObject root, KubeRegistry source, KubeRegistry now, boolean overwrite) {
         List<Entry> entries = new ArrayList<>(List.of(Entry.of(root, now.at(root.path()), overwrite)));
         for (KubeResource resource : root.isNamespace() ? source.resources() : List.<KubeResource>of()) {
             String path = resource.path() + "/" + root.name().name() + "/";

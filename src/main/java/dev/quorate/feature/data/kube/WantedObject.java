@@ -1,5 +1,6 @@
 package dev.quorate.feature.data.kube;
 
+import dev.quorate.format.kubernetes.KubeObject;
 import dev.quorate.kernel.output.Quoting;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ record WantedObject(String resource, String namespace, String name) {
         return found.isCalled(resource) && paths(found).anyMatch(path::equals);
     }
 
-    Optional<StoredObject> in(ObjectStore store) {
+    Optional<StoredObject> in(KubeRegistry store) {
         if (isNamespace()) {
             return store.at(StoredObject.namespacePath(name));
         }
@@ -34,6 +35,18 @@ record WantedObject(String resource, String namespace, String name) {
                 .flatMap(this::paths)
                 .flatMap(path -> store.at(path).stream())
                 .findFirst();
+    }
+
+    /** @throws OperatorException if it does not exist or cannot be decoded */
+    KubeObject read(KubeRegistry registry) {
+        return registry.object(registry.resource(resource), namespace, name);
+    }
+
+    /** Whether it now has another version than {@code earlier}. The API server then rejects the version of {@code earlier}. */
+    boolean isReplacedIn(KubeRegistry now, KubeObject earlier) {
+        return in(now).map(found -> Long.toString(found.stored().modRevision()))
+                .filter(version -> !version.equals(earlier.metadata("resourceVersion")))
+                .isPresent();
     }
 
     private Stream<String> paths(KubeResource found) {

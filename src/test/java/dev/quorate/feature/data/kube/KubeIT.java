@@ -106,6 +106,47 @@ class KubeIT {
     }
 
     @Test
+    void readsASnapshotWithoutACluster() {
+        String file = home.resolve("night.db").toString();
+        program().runCommand("snapshot save " + file);
+        Program offline = new Program(home).withEndpoints("127.0.0.1:1");
+
+        for (String command : List.of("kube ls -n shop", "kube ls po", "kube ls widgets -n shop -w json")) {
+            assertThat(offline.runCommand(command + " --snapshot " + file).output())
+                    .isNotEmpty()
+                    .isEqualTo(program().runCommand(command).output());
+        }
+        assertThat(offline.runCommand("kube get svc/web -n shop --snapshot " + file)
+                        .output())
+                .startsWith("apiVersion: v1\nkind: Service\nmetadata:\n  name: web\n  namespace: shop\nspec:\n")
+                .doesNotContain("status:");
+        assertThat(offline.runCommand("kube get secret/db -n shop --snapshot " + file)
+                        .output())
+                .contains("***");
+        assertThat(offline.runCommand("kube get pods/web --snapshot " + file).error())
+                .contains("Hint: the object is in another namespace; specify -n shop");
+    }
+
+    @Test
+    void omitsTheVersionOfAnObjectThatHasChangedSince() {
+        KeyValue lease = KubeSamples.of("leases/shop/leader");
+        try (EtcdClient client = new GrpcClients().connect(etcd.patientSettings())) {
+            PutRequest put = PutRequest.of(lease.key(), lease.value());
+            long revision = client.keys().put(put).header().revision();
+            String get = "kube get lease/leader -n shop --rev " + revision;
+            assertThat(program().runCommand(get).output()).contains("resourceVersion:", "uid:");
+
+            client.keys().put(put);
+
+            assertThat(program().runCommand(get).output())
+                    .contains("name: leader")
+                    .doesNotContain("resourceVersion:", "uid:");
+            assertThat(program().runCommand(get + " -o json").output()).contains("\"resourceVersion\"");
+            assertThat(program().runCommand(get + " -w json").output()).contains("\"resourceVersion\"");
+        }
+    }
+
+    @Test
     void decodesOnlyAtATerminal() {
         String key = "/registry/secrets/shop/db";
         var piped = new ByteArrayOutputStream();

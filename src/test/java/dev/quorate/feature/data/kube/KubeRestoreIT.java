@@ -231,6 +231,23 @@ class KubeRestoreIT {
     }
 
     @Test
+    void warnsThatARestoredNodePortIsNotReservedAtOnce() {
+        String service =
+                "{\"apiVersion\":\"v1\",\"kind\":\"Service\",\"metadata\":{},\"spec\":{\"ports\":[{\"nodePort\":32207}]}}";
+        long before = put("services/specs/shop/open", service);
+        put("services/specs/shop/open", service + " ");
+
+        assertThat(program()
+                        .runCommand("kube restore svc/open -n shop --dry-run --rev " + before)
+                        .errorText())
+                .as("the Service still has the port")
+                .doesNotContain("warning");
+        deleteShop();
+        assertThat(program().runCommand("kube restore -n shop --yes").errorText())
+                .contains("warning: Kubernetes needs up to 3 minutes to reserve the restored node ports (32207)");
+    }
+
+    @Test
     void refusesWhatItCannotRestore() {
         program().runCommand("put /registry/events/shop/pulled x --ttl 600");
         long before = put("configmaps/shop/a", object("ConfigMap", "a", ""));
