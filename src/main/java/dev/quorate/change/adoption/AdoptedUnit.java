@@ -1,5 +1,7 @@
 package dev.quorate.change.adoption;
 
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.change.node.WorkingDirectory;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.spec.ServiceSpec;
 import java.nio.file.Path;
@@ -42,8 +44,10 @@ public record AdoptedUnit(ServiceSpec wanted, String text) {
     }
 
     /** {@code settings} with the default data directory filled in, and with paths resolved against the working directory. */
-    public NodeSettings resolve(NodeSettings settings, String member) {
-        return unit().resolve(settings, member);
+    public NodeSettings resolve(NodeSettings settings, Host host) throws InterruptedException {
+        Optional<Path> directory =
+                settings.needsWorkingDirectory() ? WorkingDirectory.of(host, wanted.unit()) : Optional.empty();
+        return unit().withDirectory(directory).resolve(settings);
     }
 
     private FoundUnit unit() {

@@ -162,7 +162,7 @@ record FoundConfiguration(List<FoundMember> members) {
 
     private Map<Setting, String> options() {
         Map<Setting, String> options = new TreeMap<>();
-        first().found().settings().values().forEach((setting, value) -> {
+        first().options().values().forEach((setting, value) -> {
             if (isOption(setting) && !(value.equals("true") && isImplied(setting))) {
                 options.put(setting, value);
             }

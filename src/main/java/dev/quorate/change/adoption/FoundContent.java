@@ -45,14 +45,11 @@ public record FoundContent(NodeLayout layout) {
         MemberInspector inspector = look(layout.host());
         FoundUnit unit = MemberInspector.withProcess(
                 inspector.unit(layout.spec().service().name()), EtcdProcess.on(layout.host()));
-        return inspector
-                .runningSettings(unit)
-                .map(found -> unit.resolve(found.settings(), layout.member().name()));
+        return inspector.runningSettings(unit).map(found -> unit.resolve(found.settings()));
     }
 
     private NodeSettings settings(FoundUnit unit) {
-        return unit.resolve(
-                look(layout.host()).settings(unit).settings(), layout.member().name());
+        return unit.resolve(look(layout.host()).settings(unit).settings());
     }
 
     /** Whether etcd has the wanted settings, no matter where each of them is set. */

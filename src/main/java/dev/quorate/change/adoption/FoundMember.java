@@ -146,11 +146,16 @@ record FoundMember(
 
     /** Its data directory. etcd's default is {@code NAME.etcd} in the working directory. */
     Path dataDirectory() {
-        return unit.dataDirectory(found.settings(), member.name());
+        return options().path(Setting.DATA_DIR).orElseThrow();
     }
 
     /** Its options, with the data directory filled in and with absolute paths. */
     NodeSettings options() {
-        return unit.resolve(found.settings(), member.name());
+        NodeSettings written = found.settings();
+        // In a copy of a unit, the name may still have a specifier.
+        return unit.resolve(
+                written.get(Setting.DATA_DIR).isPresent()
+                        ? written
+                        : written.with(Setting.DATA_DIR, member.name() + ".etcd"));
     }
 }

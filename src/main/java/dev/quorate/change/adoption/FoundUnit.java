@@ -1,10 +1,8 @@
 package dev.quorate.change.adoption;
 
 import dev.quorate.model.nodeconfig.NodeSettings;
-import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.UnitFile;
 import dev.quorate.model.nodeconfig.UnitName;
-import dev.quorate.model.spec.DerivedOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,20 +21,29 @@ import java.util.regex.Pattern;
  * @param text the text of the unit and its drop-ins
  * @param files the text of the wrapper script and of the configuration files, as far as they have been read
  * @param process the etcd that the unit is running, if it has been looked for
+ * @param directory the working directory of etcd, if the host was asked for it
  */
-record FoundUnit(String name, Path file, String text, Map<Path, String> files, Optional<EtcdProcess> process) {
+record FoundUnit(
+        String name,
+        Path file,
+        String text,
+        Map<Path, String> files,
+        Optional<EtcdProcess> process,
+        Optional<Path> directory) {
 
     /** What {@code systemctl cat} writes above each file. */
     private static final Pattern HEADING = Pattern.compile("(?m)^# (/\\S+)$");
 
     private static final Pattern VARIABLE = Pattern.compile("(?m)^\\s*(export\\s+)?ETCD_\\w+=");
 
+    private static final Pattern CHANGE_OF_DIRECTORY = Pattern.compile("\\b(cd|pushd)\\s|--chdir");
+
     FoundUnit {
         files = Map.copyOf(files);
     }
 
     FoundUnit(String name, Path file, String text) {
-        this(name, file, text, Map.of(), Optional.empty());
+        this(name, file, text, Map.of(), Optional.empty(), Optional.empty());
     }
 
     /** @param hostName the value for specifiers such as {@code %H}; empty if it is not known */
@@ -56,11 +63,15 @@ record FoundUnit(String name, Path file, String text, Map<Path, String> files, O
     }
 
     FoundUnit withFiles(Map<Path, String> texts) {
-        return new FoundUnit(name, file, text, texts, process);
+        return new FoundUnit(name, file, text, texts, process, directory);
     }
 
     FoundUnit withProcess(Optional<EtcdProcess> running) {
-        return new FoundUnit(name, file, text, files, running);
+        return new FoundUnit(name, file, text, files, running, directory);
+    }
+
+    FoundUnit withDirectory(Optional<Path> workingDirectory) {
+        return new FoundUnit(name, file, text, files, process, workingDirectory);
     }
 
     /** The YAML file that etcd is started with, if any. */
@@ -90,29 +101,31 @@ record FoundUnit(String name, Path file, String text, Map<Path, String> files, O
         return plain ? named : process.map(EtcdProcess::program).or(() -> named);
     }
 
+    /** Whether only the host knows the working directory: the unit has no plain path for it, or a script changes it. */
+    boolean hidesDirectory() {
+        return service("WorkingDirectory")
+                        .filter(path -> !path.matches("/[^%]*"))
+                        .isPresent()
+                || CHANGE_OF_DIRECTORY.matcher(text).find()
+                || parsed().wrapper()
+                        .map(files::get)
+                        .filter(CHANGE_OF_DIRECTORY.asPredicate())
+                        .isPresent();
+    }
+
     /** {@code path} as etcd sees it from its working directory. */
     Path resolve(Path path) {
-        String working = service("WorkingDirectory").orElse("/").replaceFirst("^-", "");
-        return Path.of("/").resolve(working).resolve(path).normalize();
+        return workingDirectory().resolve(path).normalize();
     }
 
-    /** {@code settings} with the data directory filled in, and with absolute paths for the files that Quorate creates. */
-    NodeSettings resolve(NodeSettings settings, String member) {
-        NodeSettings resolved = settings.with(Setting.DATA_DIR, dataDirectory(settings, member));
-        for (Setting option : settings.values().keySet()) {
-            Optional<Path> path =
-                    settings.path(option).filter(file -> !file.toString().isEmpty());
-            if (DerivedOptions.isPath(option) && path.isPresent()) {
-                resolved = resolved.with(option, resolve(path.get()));
-            }
-        }
-        return resolved;
+    /** {@code settings} with the data directory filled in, and with absolute paths. */
+    NodeSettings resolve(NodeSettings settings) {
+        return settings.resolvedIn(workingDirectory());
     }
 
-    Path dataDirectory(NodeSettings settings, String member) {
-        return resolve(settings.path(Setting.DATA_DIR)
-                .filter(path -> !path.toString().isEmpty())
-                .orElse(Path.of(member + ".etcd")));
+    private Path workingDirectory() {
+        return directory.orElseGet(() ->
+                Path.of("/").resolve(service("WorkingDirectory").orElse("/").replaceFirst("^-", "")));
     }
 
     /** The user it runs as. */

@@ -51,7 +51,7 @@ record MemberDifferences(List<FoundMember> members) {
         common.entrySet()
                 .removeIf(option -> !members.stream()
                         .allMatch(member ->
-                                member.found().settings().get(option.getKey()).equals(Optional.of(option.getValue()))));
+                                member.options().get(option.getKey()).equals(Optional.of(option.getValue()))));
         return common;
     }
 

@@ -8,6 +8,7 @@ import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.binary.EtcdProgram;
+import dev.quorate.change.node.WorkingDirectory;
 import dev.quorate.change.step.host.OtherEtcd;
 import dev.quorate.model.nodeconfig.ConfigurationReader;
 import dev.quorate.model.nodeconfig.FoundSettings;
@@ -157,7 +158,6 @@ final class MemberInspector {
     private static Stream<Path> paths(FoundUnit unit, FoundSettings settings, List<Setting> options) {
         return options.stream()
                 .flatMap(option -> settings.settings().path(option).stream())
-                .filter(path -> !path.toString().isEmpty())
                 .map(unit::resolve);
     }
 
@@ -282,7 +282,8 @@ final class MemberInspector {
                 .toList()) {
             read(path, files);
         }
-        return unit.withFiles(files);
+        unit = unit.withFiles(files);
+        return unit.hidesDirectory() ? unit.withDirectory(WorkingDirectory.of(host, unit.name() + ".service")) : unit;
     }
 
     private void read(Path path, Map<Path, String> files) throws InterruptedException {

@@ -3,6 +3,9 @@ package dev.quorate.change.node;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The wanted state of a directory on a host.
@@ -10,6 +13,25 @@ import java.nio.file.Path;
  * @param shared whether others use it too: it is created if it is missing, but left unchanged if it exists
  */
 public record NodeDirectory(Path path, FileAccess access, boolean shared) {
+
+    /** System directories, which are neither created nor changed. */
+    static final Set<Path> SYSTEM = Stream.of(
+                    "/",
+                    "/etc",
+                    "/etc/default",
+                    "/etc/sysconfig",
+                    "/etc/pki",
+                    "/etc/ssl",
+                    "/etc/profile.d",
+                    "/opt",
+                    "/srv",
+                    "/usr",
+                    "/usr/local",
+                    "/usr/local/etc",
+                    "/var",
+                    "/var/lib")
+            .map(Path::of)
+            .collect(Collectors.toUnmodifiableSet());
 
     private static final int OF_OWNER = 0700;
     private static final int OF_GROUP = 0070;

@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  * @param former where the member was when its host matched the cluster file last; empty if that is not known
  * @param unverified the cluster as adoption described it, if that was never compared with all hosts
  * @param adopted whether somebody else installed it, so that each of its existing files is an {@link AdoptedFile}
+ * @param workingDirectory of its etcd; only known if the cluster file has a relative path
  */
 public record NodeLayout(
         ClusterSpec spec,
@@ -55,31 +56,13 @@ public record NodeLayout(
         Optional<String> initialCluster,
         Optional<Node> former,
         Optional<ClusterSpec> unverified,
-        boolean adopted) {
+        boolean adopted,
+        Optional<Path> workingDirectory) {
 
     /** etcd allocates 64 MB for each file of its write-ahead log, and prepares the next one in advance. */
     public static final int MEGABYTES_OF_DATA = 256;
 
     private static final int GROUP_READS = 0640;
-
-    /** System directories, which are neither created nor changed. */
-    private static final Set<Path> SYSTEM = Stream.of(
-                    "/",
-                    "/etc",
-                    "/etc/default",
-                    "/etc/sysconfig",
-                    "/etc/pki",
-                    "/etc/ssl",
-                    "/etc/profile.d",
-                    "/opt",
-                    "/srv",
-                    "/usr",
-                    "/usr/local",
-                    "/usr/local/etc",
-                    "/var",
-                    "/var/lib")
-            .map(Path::of)
-            .collect(Collectors.toUnmodifiableSet());
 
     private static final List<Path> USUAL_CONFIGURATIONS = Stream.of(
                     "/etc/etcd/etcd.conf",
@@ -102,7 +85,8 @@ public record NodeLayout(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                false,
+                WorkingDirectory.ifNeeded(spec, member, host));
     }
 
     /** Whether the member joins an existing cluster. */
@@ -113,26 +97,48 @@ public record NodeLayout(
     /** The same layout for a joining member, with {@code members} as the cluster itself reports them. */
     public NodeLayout joining(String members, boolean started) {
         return new NodeLayout(
-                spec, member, host, State.EXISTING, started, Optional.of(members), former, unverified, adopted);
+                spec,
+                member,
+                host,
+                State.EXISTING,
+                started,
+                Optional.of(members),
+                former,
+                unverified,
+                adopted,
+                workingDirectory);
     }
 
     /** The same layout for a member that joins without data, even if the cluster relies on its data now. */
     public NodeLayout withoutData() {
-        return new NodeLayout(spec, member, host, State.EXISTING, false, Optional.empty(), former, unverified, adopted);
+        return new NodeLayout(
+                spec,
+                member,
+                host,
+                State.EXISTING,
+                false,
+                Optional.empty(),
+                former,
+                unverified,
+                adopted,
+                workingDirectory);
     }
 
     /** The same layout for a member that was installed as {@code earlier}. */
     public NodeLayout after(Optional<Node> earlier) {
-        return new NodeLayout(spec, member, host, state, joined, initialCluster, earlier, unverified, adopted);
+        return new NodeLayout(
+                spec, member, host, state, joined, initialCluster, earlier, unverified, adopted, workingDirectory);
     }
 
     /** The same layout for a member of a cluster whose {@code description} from adoption may be wrong. */
     public NodeLayout withUnverified(Optional<ClusterSpec> description) {
-        return new NodeLayout(spec, member, host, state, joined, initialCluster, former, description, adopted);
+        return new NodeLayout(
+                spec, member, host, state, joined, initialCluster, former, description, adopted, workingDirectory);
     }
 
     public NodeLayout withAdopted(boolean isAdopted) {
-        return new NodeLayout(spec, member, host, state, joined, initialCluster, former, unverified, isAdopted);
+        return new NodeLayout(
+                spec, member, host, state, joined, initialCluster, former, unverified, isAdopted, workingDirectory);
     }
 
     /** How the member changes its place on the host; empty if it does not, or if it is not known where it was. */
@@ -156,7 +162,8 @@ public record NodeLayout(
     }
 
     private NodeSettings settings() {
-        NodeSettings settings = new MemberSettings(spec).of(member, state);
+        NodeSettings written = new MemberSettings(spec).of(member, state);
+        NodeSettings settings = workingDirectory.map(written::resolvedIn).orElse(written);
         return initialCluster
                 .map(members -> settings.with(Setting.INITIAL_CLUSTER, members))
                 .orElse(settings)
@@ -345,7 +352,7 @@ public record NodeLayout(
 
     private void addParents(Path file, Set<Path> directories) {
         Path parent = file.getParent();
-        if (parent != null && !SYSTEM.contains(belowRoot(parent))) {
+        if (parent != null && !NodeDirectory.SYSTEM.contains(belowRoot(parent))) {
             addParents(parent, directories);
             directories.add(parent);
         }

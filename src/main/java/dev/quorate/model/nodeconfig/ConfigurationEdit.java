@@ -65,6 +65,9 @@ public record ConfigurationEdit(MemberTexts texts, List<String> failed) {
                 edit = edit.with(setting, Optional.empty());
             }
         }
+        for (Setting setting : refusedEmptyFlags(taken, wanted.version())) {
+            edit = edit.edited(setting, Optional.empty());
+        }
         for (Setting setting : differing) {
             edit = edit.with(setting, Optional.ofNullable(goal.get(setting)));
         }
@@ -76,6 +79,14 @@ public record ConfigurationEdit(MemberTexts texts, List<String> failed) {
         return taken.settings().get(setting).isEmpty()
                 && taken.others().containsKey(setting.flag())
                 && taken.form() != ConfigurationForm.YAML_FILE;
+    }
+
+    /** An empty flag sets nothing, but a version that does not know it still refuses to start. */
+    private static List<Setting> refusedEmptyFlags(FoundSettings taken, EtcdVersion version) {
+        return Setting.all().stream()
+                .filter(setting -> !setting.knownTo(version) && isRefused(setting, taken))
+                .filter(setting -> setting.isUnset(taken.others().getOrDefault(setting.flag(), "")))
+                .toList();
     }
 
     private static Map<Setting, String> translated(FoundSettings found, EtcdVersion version) {
@@ -111,6 +122,10 @@ public record ConfigurationEdit(MemberTexts texts, List<String> failed) {
         if (texts.settings(Optional.empty()).settings().get(setting).equals(value)) {
             return this;
         }
+        return edited(setting, value);
+    }
+
+    private ConfigurationEdit edited(Setting setting, Optional<String> value) {
         var edit = new SettingEdit(texts, setting);
         Optional<MemberTexts> edited = value.isPresent() ? edit.set(value.get()) : edit.remove();
         List<String> all = new ArrayList<>(failed);

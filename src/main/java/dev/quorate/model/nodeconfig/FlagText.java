@@ -12,7 +12,8 @@ record FlagText(String text) {
 
     private static final String START = "(?<=[\\s\"'=])--?";
     private static final String SPACE = "(?:[ \\t]|\\\\\\r?\\n)++";
-    private static final String VALUE = "(\"[^\"\\r\\n]*+\"|'[^'\\r\\n]*+'|(?:\\$\\([^)]*+\\)|[^\\s\"'\\\\;])++)";
+    private static final String VALUE =
+            "(\"[^\"\\r\\n]*+\"|'[^'\\r\\n]*+'|(?:\\$\\([^)]*+\\)|[^\\s\"'\\\\;])++|(?<==))";
 
     /** Group 1 of each result is the value, which a boolean flag may lack. */
     private List<MatchResult> places(Setting setting) {

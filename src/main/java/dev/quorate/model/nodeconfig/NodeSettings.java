@@ -17,14 +17,25 @@ import java.util.stream.Collectors;
 /**
  * The options of one member, in the order of {@link Setting}.
  *
- * @param values as etcd's flags accept them, valid for their kind
+ * @param values as etcd's flags accept them, valid for their kind; an empty value that means "not set" to etcd is dropped
  */
 public record NodeSettings(Map<Setting, String> values) {
 
     public static final NodeSettings NONE = new NodeSettings(Map.of());
 
+    private static final List<Setting> PATHS = List.of(
+            Setting.DATA_DIR,
+            Setting.WAL_DIR,
+            Setting.CERT_FILE,
+            Setting.KEY_FILE,
+            Setting.TRUSTED_CA_FILE,
+            Setting.PEER_CERT_FILE,
+            Setting.PEER_KEY_FILE,
+            Setting.PEER_TRUSTED_CA_FILE);
+
     public NodeSettings {
         Map<Setting, String> ordered = new TreeMap<>(values);
+        ordered.entrySet().removeIf(option -> option.getKey().isUnset(option.getValue()));
         ordered.replaceAll(Setting::canonical);
         ordered.forEach(NodeSettings::requireValid);
         values = Collections.unmodifiableMap(ordered);
@@ -44,6 +55,30 @@ public record NodeSettings(Map<Setting, String> values) {
     /** The path in the value of {@code setting}; empty if it is not set or not a path that this machine could have. */
     public Optional<Path> path(Setting setting) {
         return get(setting).flatMap(LaunchReader::path);
+    }
+
+    /** Whether the place of a file that Quorate creates or moves depends on the working directory of etcd. */
+    public boolean needsWorkingDirectory() {
+        return get(Setting.DATA_DIR).isEmpty()
+                || PATHS.stream().flatMap(option -> path(option).stream()).anyMatch(path -> !path.isAbsolute());
+    }
+
+    /**
+     * These settings as an etcd in {@code workingDirectory} understands them: with its default data directory, and with absolute
+     * paths for its data, its write-ahead log and its certificates.
+     */
+    public NodeSettings resolvedIn(Path workingDirectory) {
+        Map<Setting, String> resolved = new TreeMap<>(values);
+        resolved.putIfAbsent(Setting.DATA_DIR, get(Setting.NAME).orElse("default") + ".etcd");
+        for (Setting option : PATHS) {
+            resolved.computeIfPresent(
+                    option,
+                    (_, value) -> LaunchReader.path(value)
+                            .map(path ->
+                                    workingDirectory.resolve(path).normalize().toString())
+                            .orElse(value));
+        }
+        return new NodeSettings(resolved);
     }
 
     /** The items of a comma-separated setting; none if it is not set. */

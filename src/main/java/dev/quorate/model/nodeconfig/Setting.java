@@ -24,6 +24,9 @@ public final class Setting implements Comparable<Setting> {
 
     private static final Set<String> FALSE = Set.of("false", "False", "FALSE", "f", "F", "0");
 
+    private static final Set<String> NOT_EMPTY_BY_DEFAULT =
+            Set.of("name", "initial-cluster-state", "initial-cluster-token", "auth-token", "cors");
+
     public static final Setting NAME = known("name");
     public static final Setting DATA_DIR = known("data-dir");
     public static final Setting WAL_DIR = known("wal-dir");
@@ -150,6 +153,16 @@ public final class Setting implements Comparable<Setting> {
 
     public Kind kind() {
         return row.kind();
+    }
+
+    /**
+     * Whether etcd treats {@code value} as if the option were not set. That is so for an empty text, except for the few options
+     * whose default is a value that matters.
+     */
+    public boolean isUnset(String value) {
+        return value.isEmpty()
+                && (kind() == Kind.TEXT || kind() == Kind.LIST || kind() == Kind.GATES)
+                && !NOT_EMPTY_BY_DEFAULT.contains(flag());
     }
 
     /** The allowed values; empty if any value is allowed. */

@@ -40,6 +40,9 @@ final class SettingsCollector {
             others.put(spelling, value);
             return;
         }
+        if (setting.get().isUnset(value)) {
+            others.put(spelling, value); // an empty flag still conflicts with a variable
+        }
         try {
             settings = settings.with(setting.get(), value);
         } catch (OperatorException e) {

@@ -30,12 +30,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cluster file that adoption writes reproduces every host, and a file that does not is detected. */
 class RoundTripTest {
     private static final Path VARIABLES = Path.of("/etc/etcd.env");
     private static final Path WRAPPER = Path.of("/usr/local/bin/start-store");
     private static final String PROCESSES = "sh -c 'for process in";
+    private static final String WORKING_DIRECTORY = "sh -c 'property()";
     private static final MadeCertificate AUTHORITY =
             MadeCertificate.named("etcd-ca").authority().make();
 
@@ -172,6 +176,66 @@ class RoundTripTest {
 
         assertThat(upgraded).contains("proxy:");
         assertThat(ClusterDocument.parse(Path.of("x"), upgraded).faults()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--wal-dir=", "--wal-dir=\"\"", "--wal-dir \"\"", "--wal-dir=/old --wal-dir="})
+    void takesAnEmptyWalDirAsNone(String flag) throws Exception {
+        started(host(1, "server", ""), "", flag + " --listen-metrics-urls= --auto-compaction-mode=");
+
+        ClusterSpec spec = written(adopt());
+
+        assertThat(spec.configuration().options()).isEmpty();
+        assertThat(spec.members().getFirst().overrides().managed()).isTrue();
+        assertThat(layout(spec, 1).node().logDirectory()).isEqualTo(Path.of("/var/lib/etcd/member/wal"));
+    }
+
+    @Test
+    void resolvesRelativeDirectoriesAgainstTheWorkingDirectory() throws Exception {
+        started(host(1, "server", "ETCD_DATA_DIR=\n"), "WorkingDirectory=/srv/store", "--wal-dir=../log/wal");
+
+        ClusterSpec spec = written(adopt());
+
+        assertThat(spec.members().getFirst().overrides().managed()).isTrue();
+        assertThat(layout(spec, 1).node().stateDirectories())
+                .containsExactly(Path.of("/srv/store/etcd1.etcd"), Path.of("/srv/log/wal"));
+    }
+
+    @Test
+    void asksTheHostForAWorkingDirectoryThatTheUnitDoesNotSpellOut() throws Exception {
+        started(host(1, "server", "ETCD_DATA_DIR=data\n"), "WorkingDirectory=~", "")
+                .answeringBeginning(WORKING_DIRECTORY, "/srv/store\n");
+
+        assertThat(layout(written(adopt()), 1).node().dataDirectory()).isEqualTo(Path.of("/srv/store/data"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', /var/lib/etcd/member/wal", "log, /srv/store/log"})
+    void understandsTheWalDirThatEarlierReleasesWrote(String written, Path meant) throws Exception {
+        FakeHost host = started(
+                        host(1, "server", ""), "WorkingDirectory=/srv/store", "--max-wals=7 --wal-dir=" + written)
+                .answeringBeginning(WORKING_DIRECTORY, "/srv/store\n");
+        String earlier = SpecWriter.write(adopt().spec(), "")
+                .replaceAll("(?m)^ *wal-dir:.*\n", "")
+                .replaceFirst("( *)max-wals:", "$1wal-dir: \"" + written + "\"\n$0");
+
+        NodeLayout layout = layout(ClusterDocument.parse(Path.of("x"), earlier).spec(), 1);
+
+        assertThat(earlier).contains("wal-dir");
+        assertThat(layout.node().logDirectory()).isEqualTo(meant);
+        assertThat(new FoundContent(layout)
+                        .hasSettings(new MemberInspector(host, new EtcdVersion(3, 5, 30)).unit("etcd")))
+                .isTrue();
+    }
+
+    /** Gives the host another unit, which is not running. */
+    private static FakeHost started(FakeHost host, String setting, String flags) {
+        return host.answering(
+                        "systemctl cat --no-pager etcd.service",
+                        "[Service]\n%s\nEnvironmentFile=%s\nExecStart=/opt/etcd/etcd %s\n"
+                                .formatted(setting, VARIABLES, flags))
+                .answeringBeginning("systemctl list-units", "etcd.service loaded inactive dead\n")
+                .answeringBeginning(PROCESSES, "");
     }
 
     private Step guarded(NodeLayout layout) {

@@ -70,6 +70,15 @@ class ConfigurationEditTest {
     }
 
     @Test
+    void keepsAnEmptyFlagUnlessTheVersionRefusesIt() {
+        String unit = "[Service]\nExecStart=/usr/bin/etcd --name a --wal-dir=%s\n";
+
+        assertThat(edit(texts(unit.formatted(" --log-package-levels=")), "name=a"))
+                .isEqualTo(texts(unit.formatted("")));
+        assertThat(edit(texts(unit.formatted("")), "name=a", "wal-dir=/log")).isEqualTo(texts(unit.formatted("/log")));
+    }
+
+    @Test
     void editsTheFlagsOfAWrapperScript() {
         String script = "#!/bin/bash\nulimit -n 9000\nexec /opt/etcd/etcd \\\n  --name a \\\n%s  --log-level \"%s\"\n";
         MemberTexts before = texts(WITH_SCRIPT).with(SCRIPT, script.formatted("  --max-wals 3 \\\n", "info"));

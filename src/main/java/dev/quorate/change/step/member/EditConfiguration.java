@@ -79,7 +79,7 @@ public final class EditConfiguration extends InformedStep<MemberSources> {
         return notes;
     }
 
-    private ConfigurationEdit edit(MemberSources found) {
+    private ConfigurationEdit edit(MemberSources found) throws InterruptedException {
         MemberTexts texts = found.texts();
         Optional<RenderedFile> file = layout.configurationFile();
         if (scope == EditScope.EVERYTHING && found.usesAnotherFile()) {
@@ -100,11 +100,11 @@ public final class EditConfiguration extends InformedStep<MemberSources> {
         return layout.joined() ? WantedFile.asJoined(file.content()) : file.content();
     }
 
-    private ConfigurationEdit.Wanted wanted(MemberTexts texts) {
+    private ConfigurationEdit.Wanted wanted(MemberTexts texts) throws InterruptedException {
         FoundSettings found = texts.settings(Optional.empty());
         NodeSettings wanted = layout.node().settings();
-        NodeSettings resolved = new AdoptedUnit(layout.spec().service(), texts.unit())
-                .resolve(found.settings(), found.settings().get(Setting.NAME).orElse("default"));
+        NodeSettings resolved =
+                new AdoptedUnit(layout.spec().service(), texts.unit()).resolve(found.settings(), layout.host());
         Set<Setting> ignored = new HashSet<>();
         for (Setting setting : Setting.all()) {
             // etcd reads the options for bootstrapping only when it has no data.

@@ -76,7 +76,8 @@ record ReplacedFile(NodeLayout member, Path path) {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                member.adopted());
+                member.adopted(),
+                Optional.empty());
         configuration(member).replace(optionsFile(layout).content());
     }
 

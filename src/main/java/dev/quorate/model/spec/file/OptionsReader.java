@@ -67,12 +67,13 @@ final class OptionsReader {
         return section.texts(key)
                 .map(texts -> String.join(",", texts))
                 .flatMap(text -> valid(section, setting, text))
-                .filter(value -> has(section, key, setting, value));
+                .filter(value -> setting.isUnset(value) || has(section, key, setting, value));
     }
 
     private static Optional<String> valid(Section section, Setting setting, String value) {
         try {
-            return NodeSettings.NONE.with(setting, value).get(setting);
+            return Optional.of(
+                    NodeSettings.NONE.with(setting, value).get(setting).orElse(""));
         } catch (OperatorException refused) {
             fault(section, setting.flag(), refused.failure());
             return Optional.empty();

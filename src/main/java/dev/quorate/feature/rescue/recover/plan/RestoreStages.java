@@ -69,7 +69,8 @@ final class RestoreStages {
                         Optional.of(initialCluster),
                         Optional.empty(),
                         layout.unverified(),
-                        layout.adopted()))
+                        layout.adopted(),
+                        layout.workingDirectory()))
                 .toList();
     }
 
