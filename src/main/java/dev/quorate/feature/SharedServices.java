@@ -23,6 +23,7 @@ import dev.quorate.change.hosts.LostHosts;
 import dev.quorate.change.hosts.SshClusterHosts;
 import dev.quorate.change.journal.RecordWarnings;
 import dev.quorate.change.journal.RecordedRetirements;
+import dev.quorate.change.journal.SeenDiagnosis;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.runner.ApiOperationRunner;
@@ -112,7 +113,8 @@ public final class SharedServices implements AutoCloseable {
                 hosts,
                 operationTools(),
                 auditor(),
-                new SessionConnection(clusterContexts(), sessions(), connections()));
+                new SessionConnection(clusterContexts(), sessions(), connections()),
+                SeenDiagnosis::addCorruption);
     }
 
     private OperationTools operationTools() {

@@ -15,6 +15,7 @@ import dev.quorate.change.home.ClusterDirectory;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.hosts.ClusterHosts;
 import dev.quorate.change.hosts.LocalClusterHosts;
+import dev.quorate.change.journal.SeenDiagnosis;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.OperationTools;
@@ -137,7 +138,12 @@ public final class LocalCluster implements AutoCloseable {
                 new GrpcClients(),
                 new WorkingClock(Clock.systemUTC()),
                 Sleeper.real());
-        return new OperationRunner(hosts, tools, Auditors.in(home.audit().getParent()), _ -> Optional.empty());
+        return new OperationRunner(
+                hosts,
+                tools,
+                Auditors.in(home.audit().getParent()),
+                _ -> Optional.empty(),
+                SeenDiagnosis::addCorruption);
     }
 
     public OperationRunner operations() {

@@ -1,5 +1,7 @@
 package dev.quorate.change.evidence;
 
+import dev.quorate.change.home.KnownCluster;
+import dev.quorate.change.node.NodeLayout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,4 +17,11 @@ import java.util.Optional;
  *
  */
 public record UnfinishedRecovery(
-        String line, Duration age, RecoveryPhase phase, List<String> silent, Optional<String> holder) {}
+        String line, Duration age, RecoveryPhase phase, List<String> silent, Optional<String> holder) {
+    /** Reads the record of a recovery, and what the hosts that answer show of its progress. */
+    @FunctionalInterface
+    public interface Source {
+
+        Optional<UnfinishedRecovery> find(KnownCluster cluster, List<NodeLayout> answering) throws InterruptedException;
+    }
+}

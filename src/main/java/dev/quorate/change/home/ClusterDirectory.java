@@ -1,7 +1,5 @@
 package dev.quorate.change.home;
 
-import dev.quorate.change.journal.RevisionRecord;
-import dev.quorate.change.journal.SeenSchedule;
 import dev.quorate.model.spec.file.ClusterFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +82,7 @@ public record ClusterDirectory(Path directory) {
         return directory.resolve("journal").resolve("backups");
     }
 
-    /** Records the {@link SeenSchedule}. */
+    /** Records the {@code SeenSchedule}. */
     public Path schedule() {
         return directory.resolve("journal").resolve("schedule");
     }
@@ -104,7 +102,7 @@ public record ClusterDirectory(Path directory) {
         return directory.resolve("journal").resolve("identity");
     }
 
-    /** See {@link RevisionRecord}. */
+    /** See {@code RevisionRecord}. */
     public Path revision() {
         return directory.resolve("journal").resolve("revision");
     }

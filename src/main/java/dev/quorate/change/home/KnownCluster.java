@@ -6,7 +6,6 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.node.Node;
 import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.operation.OperationContext;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
@@ -37,7 +36,7 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
     }
 
     /**
-     * The cluster with {@code change} made to its file, but only in memory. {@link OperationContext#updateFile()} or
+     * The cluster with {@code change} made to its file, but only in memory. {@code OperationContext.updateFile} or
      * {@link #keep} writes the file.
      *
      * @throws OperatorException if the changed file has errors

@@ -36,8 +36,9 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
         return home.directory().resolve("journal").resolve("diagnosis");
     }
 
-    /** Records {@code condition} in addition to the findings that still hold. */
-    public static void add(ClusterDirectory home, ClusterState state, ClusterCondition condition, Instant now) {
+    /** Records that the members' data differs, in addition to the findings that still hold. */
+    public static void addCorruption(ClusterDirectory home, ClusterState state, Instant now) {
+        ClusterCondition condition = ClusterCondition.CORRUPT;
         Stream<SeenDiagnosis> others = of(home, state, now).stream().filter(seen -> seen.condition != condition);
         replace(
                 home,

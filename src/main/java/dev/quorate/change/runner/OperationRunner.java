@@ -66,12 +66,19 @@ public final class OperationRunner {
     private final OperationTools tools;
     private final Auditor auditor;
     private final SavedConnection saved;
+    private final CorruptionRecorder corruption;
 
-    public OperationRunner(ClusterHosts hosts, OperationTools tools, Auditor auditor, SavedConnection saved) {
+    public OperationRunner(
+            ClusterHosts hosts,
+            OperationTools tools,
+            Auditor auditor,
+            SavedConnection saved,
+            CorruptionRecorder corruption) {
         this.hosts = hosts;
         this.tools = tools;
         this.auditor = auditor;
         this.saved = saved;
+        this.corruption = corruption;
     }
 
     /**
@@ -139,7 +146,7 @@ public final class OperationRunner {
                 operation.name(),
                 tools.clock(),
                 () -> runAlone(line, cluster, operation, timestamp, control));
-        ReturnedData returned = ReturnedData.after(report, cluster.home(), tools.clock());
+        ReturnedData returned = ReturnedData.after(report, cluster.home(), corruption, tools.clock());
         operation.done(line, cluster, report);
         returned.report(line::note);
         report.requireClear();
@@ -242,7 +249,8 @@ public final class OperationRunner {
         PlanReport report =
                 change(cluster, operation, tools.timestamp(), new Dialogue(listener, PlanQuestions.NONE), Control.NONE);
         try {
-            ReturnedData.after(report, cluster.home(), tools.clock()).report(listener::warned);
+            ReturnedData.after(report, cluster.home(), corruption, tools.clock())
+                    .report(listener::warned);
         } catch (InterruptedException e) {
             throw new Interruption(e);
         }

@@ -4,12 +4,10 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.home.ClusterDirectory;
-import dev.quorate.change.journal.SeenDiagnosis;
 import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.step.member.ReturningStep;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.StepOutcome;
-import dev.quorate.session.health.ClusterCondition;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.HashVerdict;
@@ -32,7 +30,8 @@ import java.util.function.Consumer;
 record ReturnedData(Optional<String> difference, List<UncomparedMember> uncompared) {
 
     /** Compares the members if the plan of {@code report} has started one with its old data. */
-    static ReturnedData after(PlanReport report, ClusterDirectory home, Clock clock) throws InterruptedException {
+    static ReturnedData after(PlanReport report, ClusterDirectory home, CorruptionRecorder corruption, Clock clock)
+            throws InterruptedException {
         Map<String, RunningCluster> returned = new LinkedHashMap<>();
         for (StepOutcome outcome : report.outcomes()) {
             ReturningStep.clusterOf(outcome.step())
@@ -48,7 +47,7 @@ record ReturnedData(Optional<String> difference, List<UncomparedMember> uncompar
             MemberHashes hashes = MemberHashes.of(client, state.members(), RunningCluster.LONGEST_LOOK);
             ReturnedData found = of(hashes, state, returned.keySet());
             if (found.difference.isPresent()) {
-                SeenDiagnosis.add(home, state, ClusterCondition.CORRUPT, clock.instant());
+                corruption.record(home, state, clock.instant());
             }
             return found;
         }

@@ -12,6 +12,7 @@ import dev.quorate.change.binary.EtcdBinaries;
 import dev.quorate.change.home.ClusterDirectory;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.hosts.ClusterHosts.Hosts;
+import dev.quorate.change.journal.SeenDiagnosis;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
@@ -366,7 +367,8 @@ class OperationRunnerTest {
                 },
                 new WorkingClock(Clock.systemUTC()),
                 Sleeper.real());
-        return new OperationRunner(_ -> connected(), tools, Auditors.in(home), _ -> Optional.empty());
+        return new OperationRunner(
+                _ -> connected(), tools, Auditors.in(home), _ -> Optional.empty(), SeenDiagnosis::addCorruption);
     }
 
     private Hosts connected() {

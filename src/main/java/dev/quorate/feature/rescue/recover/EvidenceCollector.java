@@ -29,7 +29,6 @@ import dev.quorate.change.journal.SeenRevision;
 import dev.quorate.change.node.NodeLayout;
 import dev.quorate.feature.rescue.recover.HostAnswers.Answer;
 import dev.quorate.feature.rescue.recover.plan.CombinedData;
-import dev.quorate.feature.rescue.recover.plan.RecoveryProgress;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.session.EndpointQuery;
@@ -56,37 +55,23 @@ import java.util.stream.Stream;
 /**
  * Collects the {@link ClusterEvidence}. While the cluster has a quorum, a host that does not answer costs no more than the dial
  * timeout and a second. Without a quorum it gets the time that an SSH connection may take, because the verdict depends on it.
+ *
+ * @param snapshots finds the newest snapshot of a cluster
+ * @param working stops while the operator answers a question
  */
-final class EvidenceCollector {
+record EvidenceCollector(
+        ClusterHosts hosts,
+        SizeLog sizes,
+        Function<ClusterSpec, Optional<LastSnapshot>> snapshots,
+        UnfinishedRecovery.Source recoveries,
+        Clock clock,
+        Clock working) {
 
     /** What a host gets on top of the dial timeout, because SSH needs several answers before a command runs. */
     private static final Duration LOGIN = Duration.ofMillis(400);
 
     /** To read all files of the log of a member that is down: as a rule five, of 64 MB each. */
     private static final Duration LONGEST = Duration.ofMinutes(5);
-
-    private final ClusterHosts hosts;
-    private final SizeLog sizes;
-    private final Function<ClusterSpec, Optional<LastSnapshot>> snapshots;
-    private final Clock clock;
-    private final Clock working;
-
-    /**
-     * @param snapshots finds the newest snapshot of a cluster
-     * @param working stops while the operator answers a question
-     */
-    EvidenceCollector(
-            ClusterHosts hosts,
-            SizeLog sizes,
-            Function<ClusterSpec, Optional<LastSnapshot>> snapshots,
-            Clock clock,
-            Clock working) {
-        this.hosts = hosts;
-        this.sizes = sizes;
-        this.snapshots = snapshots;
-        this.clock = clock;
-        this.working = working;
-    }
 
     /** What the hosts say about the whole cluster. */
     private record OnHosts(
@@ -177,7 +162,7 @@ final class EvidenceCollector {
             throws InterruptedException {
         KnownCluster cluster = assessed.known().orElseThrow();
         return new OnHosts(
-                RecoveryProgress.unfinished(cluster, answering, clock),
+                recoveries.find(cluster, answering),
                 ClusterHistory.of(cluster, assessed.unknown().isEmpty(), layouts, answering),
                 new KubernetesProbe(clock, working).of(cluster.spec(), answering),
                 PeerProbes.between(answering, working));

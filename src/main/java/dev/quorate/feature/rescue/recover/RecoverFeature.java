@@ -5,6 +5,7 @@ import dev.quorate.change.journal.LastSnapshot;
 import dev.quorate.change.snapshot.SnapshotDirectory;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.feature.rescue.recover.plan.RecoveryProgress;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.model.spec.ClusterSpec;
@@ -63,6 +64,11 @@ public record RecoverFeature(
 
     private EvidenceCollector collector() {
         return new EvidenceCollector(
-                spec -> shared.clusterHosts().open(spec), shared.sizes(), snapshots, shared.clock(), shared.working());
+                spec -> shared.clusterHosts().open(spec),
+                shared.sizes(),
+                snapshots,
+                (cluster, answering) -> RecoveryProgress.unfinished(cluster, answering, shared.clock()),
+                shared.clock(),
+                shared.working());
     }
 }

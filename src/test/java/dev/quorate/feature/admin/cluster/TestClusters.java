@@ -15,6 +15,7 @@ import dev.quorate.change.home.ClusterDirectory;
 import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.hosts.ClusterHosts;
 import dev.quorate.change.hosts.SshClusterHosts;
+import dev.quorate.change.journal.SeenDiagnosis;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.model.spec.ClusterSpec;
@@ -50,7 +51,11 @@ final class TestClusters {
                 new WorkingClock(Clock.systemUTC()),
                 Sleeper.real());
         return new OperationRunner(
-                spec -> connect(spec, home, questions, limits), tools, Auditors.in(home), _ -> Optional.empty());
+                spec -> connect(spec, home, questions, limits),
+                tools,
+                Auditors.in(home),
+                _ -> Optional.empty(),
+                SeenDiagnosis::addCorruption);
     }
 
     /** As by a console that is opened for one line. */

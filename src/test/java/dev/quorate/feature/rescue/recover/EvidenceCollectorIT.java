@@ -133,6 +133,7 @@ class EvidenceCollectorIT {
                 LocalCluster.hosts(home),
                 new SizeLog(home, Clock.systemUTC()),
                 _ -> Optional.empty(),
+                (_, _) -> Optional.empty(),
                 Clock.systemUTC(),
                 Clock.systemUTC());
     }

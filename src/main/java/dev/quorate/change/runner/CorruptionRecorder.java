@@ -1,0 +1,12 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.change.home.ClusterDirectory;
+import dev.quorate.session.health.ClusterState;
+import java.time.Instant;
+
+/** Remembers that the members' data differs, so that later diagnoses do not call the cluster healthy. */
+@FunctionalInterface
+public interface CorruptionRecorder {
+
+    void record(ClusterDirectory home, ClusterState state, Instant now);
+}
