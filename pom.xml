@@ -331,7 +331,7 @@
           <include>fetch-etcd</include>
           <include>lib/packages.sh</include>
         </includes>
-        <targetPath>dev/quorate/change/binary</targetPath>
+        <targetPath>dev/quorate/cluster/binary</targetPath>
       </resource>
     </resources>
     <plugins>

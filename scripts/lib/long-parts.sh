@@ -14,7 +14,7 @@ containers Container*
 recovery **/recover/**/*
 disks DiskLayouts*,UnusableDisks*
 layouts InheritedLayouts*
-clusters **/admin/**/*,**/change/**/*
+clusters **/admin/**/*,**/change/**/*,**/cluster/**/*
 etcdctl **/etcdctl/*
 other **/*IT,**/*E2E'
 

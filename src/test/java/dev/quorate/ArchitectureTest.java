@@ -45,8 +45,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ArchitectureTest {
 
     /** From the top. The root package, which wires them, is above all. */
-    private static final List<String> LAYERS =
-            List.of("console", "feature", "change", "session", "model", "format", "adapter", "kernel", "base");
+    private static final List<String> LAYERS = List.of(
+            "console",
+            "feature",
+            "diagnosis",
+            "change",
+            "backup",
+            "adoption",
+            "cluster",
+            "session",
+            "model",
+            "format",
+            "adapter",
+            "kernel",
+            "base");
 
     /** A feature is a package in one of the groups below {@code feature}. */
     private static final String FEATURES = "dev.quorate.feature.*.(*)..";

@@ -1,7 +1,7 @@
 package dev.quorate.feature;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
-import dev.quorate.change.home.SavedConnection;
+import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.session.ClusterContexts;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;

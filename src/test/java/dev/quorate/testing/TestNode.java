@@ -2,8 +2,8 @@ package dev.quorate.testing;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.change.binary.InstalledEtcd;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.binary.InstalledEtcd;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;

@@ -1,11 +1,5 @@
 package dev.quorate.change.certificate;
 
-import dev.quorate.change.node.AwaitedChanges;
-import dev.quorate.change.node.AwaitedChanges.Awaited;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.OutdatedProcess;
-import dev.quorate.change.node.RestartCause;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.certificate.DistributeCertificates;
 import dev.quorate.change.step.certificate.HostCertificates;
@@ -15,6 +9,12 @@ import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.step.member.RestartUnresponsiveMember;
 import dev.quorate.change.step.member.StartMember;
+import dev.quorate.cluster.node.AwaitedChanges;
+import dev.quorate.cluster.node.AwaitedChanges.Awaited;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OutdatedProcess;
+import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.RememberingStep;

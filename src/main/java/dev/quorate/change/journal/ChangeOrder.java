@@ -1,7 +1,7 @@
 package dev.quorate.change.journal;
 
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.Values;
 import java.time.Duration;

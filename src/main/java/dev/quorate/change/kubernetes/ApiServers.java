@@ -2,8 +2,8 @@ package dev.quorate.change.kubernetes;
 
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.time.Polling;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;

@@ -1,10 +1,10 @@
 package dev.quorate.change.kubernetes;
 
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.StartMember;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.PlanReport;

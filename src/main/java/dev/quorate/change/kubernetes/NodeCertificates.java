@@ -3,7 +3,7 @@ package dev.quorate.change.kubernetes;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.PemFiles;
-import dev.quorate.change.node.NodeLayout;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.spec.ClusterCertificates;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.quorate.change.kubernetes;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

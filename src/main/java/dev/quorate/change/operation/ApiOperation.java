@@ -1,7 +1,7 @@
 package dev.quorate.change.operation;
 
-import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.runner.ApiOperationRunner;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanListener;

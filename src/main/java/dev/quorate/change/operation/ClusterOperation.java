@@ -2,10 +2,10 @@ package dev.quorate.change.operation;
 
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanDetail;

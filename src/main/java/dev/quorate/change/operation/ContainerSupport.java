@@ -2,7 +2,7 @@ package dev.quorate.change.operation;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.KnownCluster;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.model.spec.ContainerOwnerJob;
 
 /** What an operation does with members that are containers. */

@@ -6,7 +6,7 @@ import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.base.time.WorkingClock;
-import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.cluster.binary.EtcdBinaries;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;

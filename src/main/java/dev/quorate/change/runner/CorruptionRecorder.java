@@ -1,6 +1,6 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.change.home.ClusterDirectory;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.session.health.ClusterState;
 import java.time.Instant;
 

@@ -2,8 +2,8 @@ package dev.quorate.change.runner;
 
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.files.Sha256;
-import dev.quorate.change.home.ClusterDirectory;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.cluster.home.ClusterDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

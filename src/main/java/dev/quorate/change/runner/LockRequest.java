@@ -2,9 +2,9 @@ package dev.quorate.change.runner;
 
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.hosts.ClusterHosts.Hosts;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.Comparator;

@@ -6,7 +6,7 @@ import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.ClientSettings;
+import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.model.spec.ClusterSpec;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,8 +1,8 @@
 package dev.quorate.change.schedule;
 
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.change.home.ClusterDirectory;
-import dev.quorate.change.node.NodeLayout;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.session.StateDirectory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.quorate.change.schedule;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.time.DurationText;
-import dev.quorate.change.node.NodeLayout;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;

@@ -3,7 +3,7 @@ package dev.quorate.change.schedule;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.change.snapshot.WorkDirectory;
+import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

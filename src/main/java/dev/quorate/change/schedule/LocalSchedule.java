@@ -1,8 +1,9 @@
 package dev.quorate.change.schedule;
 
+import dev.quorate.backup.schedule.ScheduleLayout;
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.base.environment.SmallFile;
-import dev.quorate.change.snapshot.LocalStorage;
-import dev.quorate.change.snapshot.StoredSnapshot;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.quorate.change.schedule;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.snapshot.LocalStorage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

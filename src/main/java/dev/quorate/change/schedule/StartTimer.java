@@ -1,6 +1,8 @@
 package dev.quorate.change.schedule;
 
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.backup.schedule.ScheduleLayout;
+import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -1,5 +1,6 @@
 package dev.quorate.change.schedule;
 
+import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -1,8 +1,8 @@
 package dev.quorate.change.stages;
 
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepLabel;

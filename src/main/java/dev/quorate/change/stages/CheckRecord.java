@@ -1,11 +1,11 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.home.ClusterLock;
-import dev.quorate.change.identity.ClusterRecord;
-import dev.quorate.change.identity.RecordCopies;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.StartGuard;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.home.ClusterLock;
+import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.StartGuard;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -1,15 +1,15 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.journal.RevisionRecord;
-import dev.quorate.change.node.HostNeeds;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.ContainerSupport;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.CheckHost;
 import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.HostNeeds;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckPreconditions;

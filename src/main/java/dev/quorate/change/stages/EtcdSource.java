@@ -1,12 +1,6 @@
 package dev.quorate.change.stages;
 
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.change.binary.EtcdBinaries;
-import dev.quorate.change.binary.InstalledEtcd;
-import dev.quorate.change.binary.ProgramChoice;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.NodeProgram;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.step.host.CheckArchive;
 import dev.quorate.change.step.host.CheckBinaries;
@@ -17,6 +11,12 @@ import dev.quorate.change.step.host.InstallBinaries;
 import dev.quorate.change.step.host.InstallPackage;
 import dev.quorate.change.step.host.SupplyEtcd;
 import dev.quorate.change.step.host.UnpackArchive;
+import dev.quorate.cluster.binary.EtcdBinaries;
+import dev.quorate.cluster.binary.InstalledEtcd;
+import dev.quorate.cluster.binary.ProgramChoice;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.NodeProgram;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.EtcdSpec;

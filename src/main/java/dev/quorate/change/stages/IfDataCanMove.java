@@ -1,7 +1,7 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.StorageProblem;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.StorageProblem;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;

@@ -1,11 +1,11 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.node.Node;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.GuardManifest;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Stage;
 import java.util.List;
 

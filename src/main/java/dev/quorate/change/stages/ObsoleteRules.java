@@ -1,10 +1,10 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.home.AppliedFile;
-import dev.quorate.change.node.FirewallRule;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.RemoveFirewallRules;
+import dev.quorate.cluster.home.AppliedFile;
+import dev.quorate.cluster.node.FirewallRule;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.FirewallSpec;

@@ -1,12 +1,12 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.identity.ClusterRecord;
-import dev.quorate.change.identity.ExcludedMember;
-import dev.quorate.change.identity.RecordCopies;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.AwaitHealthy;
+import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.cluster.identity.ExcludedMember;
+import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -1,13 +1,9 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.identity.RecordCopies;
+import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.change.journal.ChangeRecords;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeDirectory;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.schedule.RemoveSchedule;
-import dev.quorate.change.schedule.ScheduleLayout;
 import dev.quorate.change.step.host.RemoveFiles;
 import dev.quorate.change.step.host.RemoveFirewallRules;
 import dev.quorate.change.step.host.RemoveGroup;
@@ -19,6 +15,10 @@ import dev.quorate.change.step.member.PurgeData;
 import dev.quorate.change.step.member.RemoveService;
 import dev.quorate.change.step.member.RemoveStartGuard;
 import dev.quorate.change.step.member.StopMember;
+import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeDirectory;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;

@@ -1,13 +1,6 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.adoption.CheckCertificates;
-import dev.quorate.change.home.JoinedMembers;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.HostNeeds;
-import dev.quorate.change.node.JoiningMember;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.ContainerSupport;
 import dev.quorate.change.operation.OperationContext;
@@ -20,6 +13,13 @@ import dev.quorate.change.step.member.DisarmStaleAlarm;
 import dev.quorate.change.step.member.MoveDataAside;
 import dev.quorate.change.step.member.RemoveMember;
 import dev.quorate.change.step.member.ReportAlarms;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.HostNeeds;
+import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckPreconditions;

@@ -2,8 +2,8 @@ package dev.quorate.change.stages;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.change.node.AdoptedFile;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.AdoptedFile;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import java.nio.file.Path;

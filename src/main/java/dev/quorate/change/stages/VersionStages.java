@@ -1,11 +1,9 @@
 package dev.quorate.change.stages;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adoption.CompareCertificates;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.adoption.CompareCertificates;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.ChangePackage;
 import dev.quorate.change.step.host.DownloadPackage;
@@ -13,6 +11,8 @@ import dev.quorate.change.step.member.EditScope;
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.EtcdSpec;

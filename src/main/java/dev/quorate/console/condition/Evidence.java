@@ -1,6 +1,6 @@
 package dev.quorate.console.condition;
 
-import dev.quorate.session.health.ClusterHealth;
+import dev.quorate.diagnosis.prompt.ClusterHealth;
 import java.util.LinkedHashSet;
 import java.util.Set;
 

@@ -1,6 +1,6 @@
 package dev.quorate.console.terminal;
 
-import dev.quorate.session.health.SeenHealth;
+import dev.quorate.diagnosis.prompt.SeenHealth;
 import java.util.Optional;
 
 /** Checks the health of the session's cluster. */

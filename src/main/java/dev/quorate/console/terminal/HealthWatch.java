@@ -1,11 +1,11 @@
 package dev.quorate.console.terminal;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.diagnosis.prompt.ClusterHealth;
+import dev.quorate.diagnosis.prompt.SeenHealth;
 import dev.quorate.session.Login;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
-import dev.quorate.session.health.ClusterHealth;
-import dev.quorate.session.health.SeenHealth;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;

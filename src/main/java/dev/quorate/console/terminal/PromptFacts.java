@@ -1,9 +1,9 @@
 package dev.quorate.console.terminal;
 
 import dev.quorate.console.jobs.JobStatus;
+import dev.quorate.diagnosis.prompt.SeenHealth;
 import dev.quorate.session.Protection;
 import dev.quorate.session.Session;
-import dev.quorate.session.health.SeenHealth;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,12 +2,12 @@ package dev.quorate.console.terminal;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.console.jobs.JobStatus;
+import dev.quorate.diagnosis.prompt.ClusterHealth;
+import dev.quorate.diagnosis.prompt.SeenHealth;
 import dev.quorate.kernel.output.Colour;
 import dev.quorate.kernel.output.Visible;
 import dev.quorate.session.Protection.State;
 import dev.quorate.session.Session;
-import dev.quorate.session.health.ClusterHealth;
-import dev.quorate.session.health.SeenHealth;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -8,12 +8,12 @@ import java.util.Optional;
  * The {@link WriteProbe} for a caller that looks again and again. Each try adds an entry to the cluster's log, so a leader that has
  * completed one is not tried again in its term.
  */
-final class OneWriteATerm {
+public final class OneWriteATerm {
 
     private List<Long> completed = List.of();
 
     /** {@code look}, marked if its writes hang. */
-    ProbeResult addTo(ProbeResult look, EtcdClient client) throws InterruptedException {
+    public ProbeResult addTo(ProbeResult look, EtcdClient client) throws InterruptedException {
         if (!(look instanceof ClusterState state)) {
             return look;
         }

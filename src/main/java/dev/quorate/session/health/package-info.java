@@ -4,8 +4,6 @@
  * <p>The check must work when the cluster is broken. It needs neither a quorum nor a working first endpoint, queries
  * all members at once and reports what it knows when its time is up. The status command, the guards and the prompt use
  * it.
- *
- * <p>{@link dev.quorate.session.health.Diagnosis} is what the rules in {@code dev.quorate.change.diagnosis} make of the result.
  */
 @NullMarked
 package dev.quorate.session.health;

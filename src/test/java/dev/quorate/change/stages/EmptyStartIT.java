@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.quorate.adapter.remote.ServiceStatus;
-import dev.quorate.change.node.Node;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.view.DriftView;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.testing.LocalCluster;

@@ -2,7 +2,7 @@ package dev.quorate.change.stages;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.change.node.NodeLayout;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;

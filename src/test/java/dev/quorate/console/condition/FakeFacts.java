@@ -1,8 +1,8 @@
 package dev.quorate.console.condition;
 
-import dev.quorate.session.health.ClusterCondition;
-import dev.quorate.session.health.ClusterHealth;
-import dev.quorate.session.health.Diagnosis;
+import dev.quorate.diagnosis.prompt.ClusterHealth;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

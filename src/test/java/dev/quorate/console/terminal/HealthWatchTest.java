@@ -3,9 +3,9 @@ package dev.quorate.console.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.diagnosis.prompt.SeenHealth;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
-import dev.quorate.session.health.SeenHealth;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;

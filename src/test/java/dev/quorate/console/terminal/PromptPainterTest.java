@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.diagnosis.prompt.ClusterHealth;
+import dev.quorate.diagnosis.prompt.SeenHealth;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.output.Palette;
 import dev.quorate.session.Protection.State;
 import dev.quorate.session.Session;
-import dev.quorate.session.health.ClusterCondition;
-import dev.quorate.session.health.ClusterHealth;
-import dev.quorate.session.health.Diagnosis;
-import dev.quorate.session.health.SeenHealth;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.quorate.change.step.certificate;
 
 import dev.quorate.adapter.x509.IssuedCertificate;
-import dev.quorate.change.node.NodeFile;
+import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

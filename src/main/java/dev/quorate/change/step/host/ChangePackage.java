@@ -1,8 +1,8 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.change.binary.EtcdProgram;
-import dev.quorate.change.binary.InstalledEtcd;
-import dev.quorate.change.node.OtherUsers;
+import dev.quorate.cluster.binary.EtcdProgram;
+import dev.quorate.cluster.binary.InstalledEtcd;
+import dev.quorate.cluster.node.OtherUsers;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

@@ -1,9 +1,9 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.change.binary.InstalledEtcd;
-import dev.quorate.change.node.MemberPrograms;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.binary.InstalledEtcd;
+import dev.quorate.cluster.node.MemberPrograms;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

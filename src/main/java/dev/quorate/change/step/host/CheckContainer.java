@@ -1,9 +1,9 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.ContainerName;
-import dev.quorate.change.container.MemberContainer;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
+import dev.quorate.cluster.container.MemberContainer;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

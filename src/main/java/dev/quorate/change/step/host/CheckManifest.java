@@ -2,9 +2,9 @@ package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.ExpiredKubelet;
 import dev.quorate.adapter.remote.StaticPods;
-import dev.quorate.change.node.MemberManifest;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.SeparateRestore;
+import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.SeparateRestore;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

@@ -1,7 +1,8 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
+import dev.quorate.cluster.hosts.OtherEtcd;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

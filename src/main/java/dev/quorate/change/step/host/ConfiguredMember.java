@@ -1,6 +1,6 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.Node;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;

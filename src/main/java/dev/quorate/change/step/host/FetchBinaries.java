@@ -1,7 +1,7 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.change.binary.EtcdBinaries;
+import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

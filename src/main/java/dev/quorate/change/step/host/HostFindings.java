@@ -1,8 +1,8 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.change.node.HostNeeds;
-import dev.quorate.change.node.HostNeeds.Neighbour;
-import dev.quorate.change.node.HostNeeds.Room;
+import dev.quorate.cluster.node.HostNeeds;
+import dev.quorate.cluster.node.HostNeeds.Neighbour;
+import dev.quorate.cluster.node.HostNeeds.Room;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ServiceSpec.Account;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.HostFiles;
-import dev.quorate.change.node.MemberStorage;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.MemberStorage;
+import dev.quorate.cluster.node.Node;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

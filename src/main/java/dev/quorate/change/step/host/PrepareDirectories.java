@@ -3,7 +3,7 @@ package dev.quorate.change.step.host;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.change.node.NodeDirectory;
+import dev.quorate.cluster.node.NodeDirectory;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

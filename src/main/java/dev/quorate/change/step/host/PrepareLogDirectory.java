@@ -2,8 +2,8 @@ package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.change.node.MemberStorage;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.MemberStorage;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

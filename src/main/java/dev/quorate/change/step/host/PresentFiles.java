@@ -4,7 +4,7 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.Node;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

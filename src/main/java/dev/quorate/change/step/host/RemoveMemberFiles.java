@@ -1,7 +1,7 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.OtherUsers;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.OtherUsers;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

@@ -1,7 +1,7 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.time.Duration;

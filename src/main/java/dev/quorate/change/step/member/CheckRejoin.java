@@ -1,7 +1,7 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.change.node.MemberIdentity;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.MemberIdentity;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

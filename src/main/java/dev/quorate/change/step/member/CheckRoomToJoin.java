@@ -2,9 +2,9 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -2,7 +2,7 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -1,10 +1,10 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.adoption.AdoptedUnit;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.adoption.AdoptedUnit;
-import dev.quorate.change.node.MemberSources;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.step.host.WantedFile;
+import dev.quorate.cluster.node.MemberSources;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -1,11 +1,11 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.change.node.ManifestEdit;
-import dev.quorate.change.node.MemberManifest;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.SeparateRestore;
-import dev.quorate.change.node.TextDifference;
 import dev.quorate.change.step.host.CheckManifest;
+import dev.quorate.cluster.node.ManifestEdit;
+import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.SeparateRestore;
+import dev.quorate.cluster.node.TextDifference;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -1,8 +1,8 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.change.node.JoiningMember;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.util.List;

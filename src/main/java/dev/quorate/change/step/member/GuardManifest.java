@@ -1,10 +1,10 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.change.node.ManifestEdit;
-import dev.quorate.change.node.MemberManifest;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.RestartCause;
-import dev.quorate.change.node.TextDifference;
+import dev.quorate.cluster.node.ManifestEdit;
+import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.RestartCause;
+import dev.quorate.cluster.node.TextDifference;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

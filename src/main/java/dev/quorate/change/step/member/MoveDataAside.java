@@ -1,8 +1,8 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.change.node.MemberStorage;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.StorageProblem;
+import dev.quorate.cluster.node.MemberStorage;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.StorageProblem;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

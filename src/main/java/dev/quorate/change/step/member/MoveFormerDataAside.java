@@ -2,8 +2,8 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.change.node.JoiningMember;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

@@ -2,9 +2,9 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.change.node.JoiningMember;
-import dev.quorate.change.node.MemberIdentity;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.MemberIdentity;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

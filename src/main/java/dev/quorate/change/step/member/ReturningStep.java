@@ -1,6 +1,6 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import java.util.Optional;

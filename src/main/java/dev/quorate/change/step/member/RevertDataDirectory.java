@@ -1,9 +1,9 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.change.node.MemberManifest;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.SeparateRestore;
-import dev.quorate.change.node.TextDifference;
+import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.SeparateRestore;
+import dev.quorate.cluster.node.TextDifference;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;

@@ -1,11 +1,11 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.PresentFile;
-import dev.quorate.change.node.MemberStorage;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.OtherForms;
 import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.WantedFile;
+import dev.quorate.cluster.node.MemberStorage;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.OtherForms;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;

@@ -11,7 +11,7 @@ import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.RangeResponse;
 import dev.quorate.adapter.remote.ServiceStatus.State;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -1,11 +1,11 @@
 package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.change.home.ClientSettings;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.ClusterDirectory;
-import dev.quorate.change.home.SavedConnection;
 import dev.quorate.change.operation.RandomToken;
+import dev.quorate.cluster.home.ClientSettings;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;

@@ -1,10 +1,10 @@
 package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
-import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.journal.ChangeOrder;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.runner.MemberChanges;
+import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.admin.cluster.lint.SystemResolver;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.operation.RandomToken;
+import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.feature.admin.cluster.lint.ClusterLint;
 import dev.quorate.feature.admin.cluster.lint.NameResolver;
 import dev.quorate.kernel.command.CommandGroup;

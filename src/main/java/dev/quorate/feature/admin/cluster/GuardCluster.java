@@ -2,7 +2,6 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
@@ -10,6 +9,7 @@ import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.ManifestGuards;
 import dev.quorate.change.stages.SwitchMember;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;

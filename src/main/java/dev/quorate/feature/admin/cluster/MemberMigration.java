@@ -2,8 +2,8 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.JoinedMembers;
-import dev.quorate.change.home.KnownCluster;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.Collections;

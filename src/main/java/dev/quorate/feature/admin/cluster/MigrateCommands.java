@@ -2,13 +2,13 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;

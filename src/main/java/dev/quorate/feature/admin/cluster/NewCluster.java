@@ -2,10 +2,10 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.adapter.etcd.Advisories;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adoption.Adoption;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.adoption.Adoption;
-import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;

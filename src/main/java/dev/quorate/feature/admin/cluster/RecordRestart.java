@@ -2,11 +2,11 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.change.journal.ChangeRecords;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.RestartCause;
-import dev.quorate.change.node.RestartOrder;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.RestartCause;
+import dev.quorate.cluster.node.RestartOrder;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -2,9 +2,7 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.journal.ChangeRecords;
-import dev.quorate.change.node.Node;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.ContainerSupport;
 import dev.quorate.change.operation.OperationContext;
@@ -13,6 +11,8 @@ import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;

@@ -2,8 +2,6 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.journal.ChangeOrder;
 import dev.quorate.change.journal.ChangeRecord;
 import dev.quorate.change.journal.ChangeRecords;
@@ -11,6 +9,8 @@ import dev.quorate.change.journal.RollingFlags;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;

@@ -1,7 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
@@ -9,6 +7,8 @@ import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.LeaveStages;
 import dev.quorate.change.stages.ObsoleteRules;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;

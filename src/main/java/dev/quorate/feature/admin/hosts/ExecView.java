@@ -1,7 +1,7 @@
 package dev.quorate.feature.admin.hosts;
 
 import dev.quorate.adapter.remote.CommandResult;
-import dev.quorate.change.node.TextDifference;
+import dev.quorate.cluster.node.TextDifference;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;

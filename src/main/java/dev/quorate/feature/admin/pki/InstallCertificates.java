@@ -1,10 +1,10 @@
 package dev.quorate.feature.admin.pki;
 
 import dev.quorate.change.certificate.CertificateInstallation;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;

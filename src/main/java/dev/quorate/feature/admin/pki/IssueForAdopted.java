@@ -1,11 +1,11 @@
 package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.x509.PassphraseSource;
-import dev.quorate.change.adoption.CheckAdoption;
-import dev.quorate.change.home.KnownCluster;
+import dev.quorate.adoption.CheckAdoption;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.certificate.IssueCertificates;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;

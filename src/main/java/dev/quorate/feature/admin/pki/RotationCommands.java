@@ -2,11 +2,11 @@ package dev.quorate.feature.admin.pki;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.journal.ChangeOrder;
 import dev.quorate.change.journal.RollingFlags;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.admin.pki.RotateAuthority.Phase;
 import dev.quorate.kernel.command.BadValueException;

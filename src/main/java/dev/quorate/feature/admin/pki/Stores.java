@@ -3,7 +3,7 @@ package dev.quorate.feature.admin.pki;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.ClusterDirectory;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;

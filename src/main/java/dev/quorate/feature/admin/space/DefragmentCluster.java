@@ -1,7 +1,7 @@
 package dev.quorate.feature.admin.space;
 
-import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ApiOperation;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;

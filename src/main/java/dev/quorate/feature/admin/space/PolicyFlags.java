@@ -1,6 +1,6 @@
 package dev.quorate.feature.admin.space;
 
-import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.file.ClusterFile;

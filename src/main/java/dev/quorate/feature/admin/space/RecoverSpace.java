@@ -1,9 +1,9 @@
 package dev.quorate.feature.admin.space;
 
-import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ApiOperation;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.step.member.ProveWrites;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;

@@ -1,10 +1,10 @@
 package dev.quorate.feature.data.kube;
 
 import dev.quorate.adapter.etcd.RangePages;
+import dev.quorate.backup.history.ClusterPast;
+import dev.quorate.backup.history.SnapshotPast;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.history.ClusterPast;
-import dev.quorate.change.history.SnapshotPast;
 import dev.quorate.format.kubernetes.KubeObject;
 import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.kernel.command.Argument;

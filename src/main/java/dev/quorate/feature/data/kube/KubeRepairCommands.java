@@ -1,12 +1,12 @@
 package dev.quorate.feature.data.kube;
 
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.backup.history.ClusterPast;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.history.ClusterPast;
-import dev.quorate.change.home.ClusterChoice;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;

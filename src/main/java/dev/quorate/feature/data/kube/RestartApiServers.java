@@ -2,11 +2,11 @@ package dev.quorate.feature.data.kube;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.kubernetes.ApiServers;
-import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckStep;

@@ -5,7 +5,7 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.adapter.etcd.RangeRequest;
-import dev.quorate.change.history.SnapshotPast;
+import dev.quorate.backup.history.SnapshotPast;
 import dev.quorate.format.snapshot.SnapshotKeys;
 import dev.quorate.format.store.StoredKey;
 import dev.quorate.kernel.output.MappedRows;

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** The destination cluster. Writes that fail temporarily are repeated until they succeed. */
-final class Destination {
+public final class Destination {
 
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
     private static final int MOST_ATTEMPTS = 600;

@@ -2,8 +2,8 @@ package dev.quorate.feature.observe.doctor;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.change.backup.ContinuousBackups;
-import dev.quorate.change.journal.LastSnapshot;
+import dev.quorate.backup.destination.ContinuousBackups;
+import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.feature.observe.doctor.reading.DataReadings;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;

@@ -1,6 +1,6 @@
 package dev.quorate.feature.observe.doctor;
 
-import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.observe.doctor.check.DoctorChecks;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.command.CommandGroup;

@@ -1,9 +1,9 @@
 package dev.quorate.feature.observe.doctor;
 
+import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.time.Sleeper;
-import dev.quorate.change.diagnosis.AssessmentSource;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.journal.LastSnapshot;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.diagnosis.rules.AssessmentSource;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;

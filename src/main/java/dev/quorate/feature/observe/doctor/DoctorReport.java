@@ -1,8 +1,8 @@
 package dev.quorate.feature.observe.doctor;
 
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.feature.observe.doctor.check.CheckOutcome;
 import dev.quorate.kernel.finding.Finding;
-import dev.quorate.session.health.Diagnosis;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

@@ -7,7 +7,7 @@ import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
-import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.observe.doctor.reading.DataReadings;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.HostReadings;

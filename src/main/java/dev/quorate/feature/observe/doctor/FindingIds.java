@@ -1,10 +1,10 @@
 package dev.quorate.feature.observe.doctor;
 
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.feature.observe.doctor.check.DoctorChecks;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.ValueType;
-import dev.quorate.session.health.ClusterCondition;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

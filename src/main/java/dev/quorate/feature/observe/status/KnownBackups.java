@@ -1,8 +1,8 @@
 package dev.quorate.feature.observe.status;
 
+import dev.quorate.backup.destination.BackupProgress;
+import dev.quorate.backup.schedule.SeenSchedule;
 import dev.quorate.base.time.DurationText;
-import dev.quorate.change.backup.BackupProgress;
-import dev.quorate.change.journal.SeenSchedule;
 import dev.quorate.kernel.output.Tree;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.quorate.feature.observe.status;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.backup.destination.BackupProgress;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.backup.BackupProgress;
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberState;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.quorate.feature.observe.status;
 
-import dev.quorate.change.journal.RecordWarnings;
+import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.ConsoleFlags;

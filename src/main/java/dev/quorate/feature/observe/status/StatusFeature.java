@@ -1,8 +1,8 @@
 package dev.quorate.feature.observe.status;
 
-import dev.quorate.change.home.ClusterDirectory;
-import dev.quorate.change.journal.RecordWarnings;
-import dev.quorate.change.journal.SeenSchedule;
+import dev.quorate.backup.schedule.SeenSchedule;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;

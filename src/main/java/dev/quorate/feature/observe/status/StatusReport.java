@@ -1,10 +1,10 @@
 package dev.quorate.feature.observe.status;
 
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.View;
-import dev.quorate.session.health.Cause;
-import dev.quorate.session.health.Diagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

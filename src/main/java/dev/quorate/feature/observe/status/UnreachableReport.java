@@ -2,9 +2,9 @@ package dev.quorate.feature.observe.status;
 
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.Reply;
-import dev.quorate.session.health.Diagnosis;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.observe.top;
 
-import dev.quorate.change.home.ClusterDirectory;
-import dev.quorate.change.home.ClusterLock;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.session.health.ClusterProbe;

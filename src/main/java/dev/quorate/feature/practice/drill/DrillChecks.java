@@ -6,7 +6,7 @@ import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.KnownCluster;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;

@@ -1,9 +1,9 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;

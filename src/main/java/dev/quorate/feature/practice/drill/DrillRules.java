@@ -2,9 +2,9 @@ package dev.quorate.feature.practice.drill;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.NodeLayout;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.file.ClusterFiles;

@@ -2,8 +2,8 @@ package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.x509.PassphraseSource;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.cluster.home.KnownCluster;
 import java.util.function.BiFunction;
 
 /**

@@ -1,6 +1,6 @@
 package dev.quorate.feature.practice.drill;
 
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.nodeconfig.Setting;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.etcd.Access;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.RootCertificate;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.quorate.feature.practice.drill;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.change.node.NodeLayout;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.nodeconfig.Setting;

@@ -1,8 +1,8 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.remote.StaticPods;
-import dev.quorate.change.node.MemberManifest;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.nodeconfig.FlagLines;
 import dev.quorate.model.nodeconfig.Setting;

@@ -4,7 +4,7 @@ import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.CertificateAuthority;
 import dev.quorate.adapter.x509.Subject;
 import dev.quorate.base.concurrent.Lazy;
-import dev.quorate.change.node.NodeLayout;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.ClusterCertificates;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.practice.sandbox;
 
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.change.home.ClusterDirectory;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

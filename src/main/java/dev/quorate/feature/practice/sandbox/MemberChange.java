@@ -1,10 +1,10 @@
 package dev.quorate.feature.practice.sandbox;
 
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;

@@ -1,9 +1,9 @@
 package dev.quorate.feature.practice.sandbox;
 
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.StopMember;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;

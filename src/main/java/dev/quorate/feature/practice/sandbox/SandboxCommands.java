@@ -1,15 +1,15 @@
 package dev.quorate.feature.practice.sandbox;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.EtcdVersionFlag;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.feature.practice.sandbox.DisturbMember.Disturbance;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.ChangeTarget;

@@ -1,17 +1,17 @@
 package dev.quorate.feature.rescue.recover;
 
-import dev.quorate.session.advice.Advice;
-import dev.quorate.session.advice.AdviceOrder;
-import dev.quorate.session.advice.AdviceText;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.advice.AdviceOrder;
+import dev.quorate.diagnosis.advice.AdviceText;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Lays out advice for a person. An option in which the operator runs other programs or sets variables has numbered steps. */
-final class AdviceLines {
+public final class AdviceLines {
 
     private AdviceLines() {}
 
-    static List<String> of(List<Advice> advice) {
+    public static List<String> of(List<Advice> advice) {
         List<String> lines = new ArrayList<>();
         for (List<Advice> option : AdviceOrder.options(advice)) {
             String lead = lines.isEmpty() ? "do: " : "or: ";

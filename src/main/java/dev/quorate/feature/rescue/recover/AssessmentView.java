@@ -1,27 +1,27 @@
 package dev.quorate.feature.rescue.recover;
 
-import dev.quorate.change.diagnosis.Assessment;
-import dev.quorate.change.evidence.ClusterEvidence;
-import dev.quorate.change.evidence.HostEvidence;
-import dev.quorate.change.evidence.MemberEvidence;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.HostEvidence;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
-import dev.quorate.session.advice.Advice;
-import dev.quorate.session.health.Cause;
-import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberState;
-import dev.quorate.session.health.Observation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** The members of a cluster in a table, and below it what is wrong and what to do. */
-record AssessmentView(Assessment assessment) implements View {
+public record AssessmentView(Assessment assessment) implements View {
 
     private static final List<String> COLUMNS =
             List.of("member", "condition", "process", "revision", "log term", "log index", "free disk", "version");

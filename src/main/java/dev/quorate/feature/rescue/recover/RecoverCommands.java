@@ -2,9 +2,11 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.diagnosis.Assessment;
-import dev.quorate.change.evidence.UnknownCluster;
-import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.diagnosis.collect.AssessedCluster;
+import dev.quorate.diagnosis.collect.Assessments;
+import dev.quorate.diagnosis.evidence.UnknownCluster;
+import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;

@@ -1,8 +1,11 @@
 package dev.quorate.feature.rescue.recover;
 
-import dev.quorate.change.diagnosis.Assessment;
-import dev.quorate.change.journal.LastSnapshot;
-import dev.quorate.change.snapshot.SnapshotDirectory;
+import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.backup.snapshot.SnapshotDirectory;
+import dev.quorate.diagnosis.collect.Assessments;
+import dev.quorate.diagnosis.collect.EndpointRecords;
+import dev.quorate.diagnosis.collect.EvidenceCollector;
+import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.rescue.recover.plan.RecoveryProgress;

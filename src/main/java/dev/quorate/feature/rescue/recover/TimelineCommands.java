@@ -3,7 +3,7 @@ package dev.quorate.feature.rescue.recover;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DurationText;
-import dev.quorate.change.home.ClusterChoice;
+import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.time.DurationText;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.schedule.BackupAgentLayout;
@@ -11,7 +11,7 @@ import dev.quorate.change.schedule.QuoratePackage;
 import dev.quorate.change.schedule.RemoveBackupAgent;
 import dev.quorate.change.schedule.StartBackupAgent;
 import dev.quorate.change.schedule.WriteBackupAgent;
-import dev.quorate.change.snapshot.WorkDirectory;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;

@@ -1,11 +1,11 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.change.backup.BackupDestination;
-import dev.quorate.change.backup.ContinuousBackups;
-import dev.quorate.change.backup.DestinationSurvey;
-import dev.quorate.change.backup.PointFlags;
-import dev.quorate.change.backup.RestorePoint;
-import dev.quorate.change.snapshot.OpenedSnapshot;
+import dev.quorate.backup.destination.BackupDestination;
+import dev.quorate.backup.destination.ContinuousBackups;
+import dev.quorate.backup.destination.DestinationSurvey;
+import dev.quorate.backup.destination.PointFlags;
+import dev.quorate.backup.destination.RestorePoint;
+import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.command.Invocation;
 import java.time.Clock;

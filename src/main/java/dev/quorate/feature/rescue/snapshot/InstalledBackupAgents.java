@@ -1,12 +1,12 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.change.backup.BackupProgress;
-import dev.quorate.change.backup.ContinuousBackups;
-import dev.quorate.change.backup.KnownDestinations;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.hosts.ClusterHosts;
-import dev.quorate.change.hosts.HostReply;
+import dev.quorate.backup.destination.BackupProgress;
+import dev.quorate.backup.destination.ContinuousBackups;
+import dev.quorate.backup.destination.KnownDestinations;
 import dev.quorate.change.schedule.BackupAgentLayout;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.kernel.command.Invocation;
 import java.time.Clock;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.change.backup.PointFlags;
-import dev.quorate.change.history.ClusterPast;
-import dev.quorate.change.history.SnapshotPast;
-import dev.quorate.change.snapshot.RestoreRequest;
+import dev.quorate.backup.destination.PointFlags;
+import dev.quorate.backup.history.ClusterPast;
+import dev.quorate.backup.history.SnapshotPast;
+import dev.quorate.backup.snapshot.RestoreRequest;
 import dev.quorate.kernel.command.Invocation;
 import java.util.function.Supplier;
 

@@ -1,9 +1,9 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.destination.PointFlags;
+import dev.quorate.backup.snapshot.RestoreRequest;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.backup.PointFlags;
-import dev.quorate.change.snapshot.RestoreRequest;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Flag;

@@ -1,9 +1,9 @@
 package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.backup.snapshot.RestoreRequest;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.snapshot.RestoreRequest;
 import dev.quorate.kernel.output.GoText;
 import java.nio.file.Path;
 

@@ -1,14 +1,14 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.destination.BackupDestination;
+import dev.quorate.backup.destination.ContinuousBackups;
+import dev.quorate.backup.destination.DestinationSurvey;
+import dev.quorate.backup.destination.KnownDestinations;
+import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.backup.BackupDestination;
-import dev.quorate.change.backup.ContinuousBackups;
-import dev.quorate.change.backup.DestinationSurvey;
-import dev.quorate.change.backup.KnownDestinations;
-import dev.quorate.change.home.ClusterDirectory;
-import dev.quorate.change.journal.LastSnapshot;
-import dev.quorate.change.journal.RevisionRecord;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.kernel.output.Quoting;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,15 +1,15 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.schedule.ScheduleLayout;
+import dev.quorate.backup.snapshot.RcloneStorage;
 import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.TextFile;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.schedule.BackupAgentService;
 import dev.quorate.change.schedule.QuoratePackage;
-import dev.quorate.change.schedule.ScheduleLayout;
 import dev.quorate.change.schedule.SnapshotSchedule;
-import dev.quorate.change.snapshot.RcloneStorage;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.CompletionKind;

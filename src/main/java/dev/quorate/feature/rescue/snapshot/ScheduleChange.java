@@ -1,16 +1,16 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.base.time.DurationText;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.ContainerSupport;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.schedule.RemoveSchedule;
-import dev.quorate.change.schedule.ScheduleLayout;
 import dev.quorate.change.schedule.SnapshotSchedule;
 import dev.quorate.change.schedule.StartTimer;
 import dev.quorate.change.schedule.TestSchedule;
 import dev.quorate.change.schedule.WriteSchedule;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;

@@ -1,17 +1,17 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.destination.ContinuousBackups;
+import dev.quorate.backup.schedule.ScheduleStatus;
+import dev.quorate.backup.schedule.SeenSchedule;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.backup.ContinuousBackups;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.hosts.ClusterHosts;
-import dev.quorate.change.hosts.HostReply;
-import dev.quorate.change.journal.SeenSchedule;
 import dev.quorate.change.runner.OperationRunner;
-import dev.quorate.change.schedule.ScheduleStatus;
 import dev.quorate.change.schedule.SnapshotSchedule;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;

@@ -1,12 +1,12 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.destination.BackupProgress;
+import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DurationText;
-import dev.quorate.change.backup.BackupProgress;
-import dev.quorate.change.hosts.HostReply;
-import dev.quorate.change.schedule.ScheduleStatus;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.change.backup.PointFlags;
-import dev.quorate.change.snapshot.SnapshotDirectory;
+import dev.quorate.backup.destination.PointFlags;
+import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;

@@ -1,6 +1,6 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.change.snapshot.SnapshotDirectory;
+import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;

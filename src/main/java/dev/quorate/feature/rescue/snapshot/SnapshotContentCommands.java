@@ -2,9 +2,9 @@ package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
-import dev.quorate.change.history.ClusterPast;
-import dev.quorate.change.history.SnapshotPast;
-import dev.quorate.change.snapshot.SnapshotDirectory;
+import dev.quorate.backup.history.ClusterPast;
+import dev.quorate.backup.history.SnapshotPast;
+import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.format.snapshot.SnapshotContents;
 import dev.quorate.format.snapshot.SnapshotKeys;
 import dev.quorate.kernel.command.Argument;

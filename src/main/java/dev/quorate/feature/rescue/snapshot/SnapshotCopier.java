@@ -1,15 +1,15 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.destination.SnapshotLocations;
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.OpenedSnapshot;
+import dev.quorate.backup.snapshot.SnapshotStorage;
+import dev.quorate.backup.snapshot.StoredSnapshot;
+import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.backup.SnapshotLocations;
-import dev.quorate.change.snapshot.LocalStorage;
-import dev.quorate.change.snapshot.OpenedSnapshot;
-import dev.quorate.change.snapshot.SnapshotStorage;
-import dev.quorate.change.snapshot.StoredSnapshot;
-import dev.quorate.change.snapshot.WorkDirectory;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.change.backup.ContinuousBackups;
-import dev.quorate.change.backup.PointFlags;
-import dev.quorate.change.backup.Pruning;
-import dev.quorate.change.backup.SnapshotLocations;
-import dev.quorate.change.snapshot.Retention;
-import dev.quorate.change.snapshot.SnapshotStorage;
+import dev.quorate.backup.destination.ContinuousBackups;
+import dev.quorate.backup.destination.PointFlags;
+import dev.quorate.backup.destination.Pruning;
+import dev.quorate.backup.destination.SnapshotLocations;
+import dev.quorate.backup.snapshot.Retention;
+import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;

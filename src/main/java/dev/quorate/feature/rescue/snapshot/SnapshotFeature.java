@@ -1,17 +1,17 @@
 package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.OpenedSnapshot;
+import dev.quorate.backup.snapshot.SnapshotDirectory;
+import dev.quorate.backup.snapshot.StoredSnapshot;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.ClusterDirectory;
-import dev.quorate.change.journal.LastSnapshot;
-import dev.quorate.change.journal.RecordWarnings;
 import dev.quorate.change.schedule.LocalSchedule;
-import dev.quorate.change.snapshot.LocalStorage;
-import dev.quorate.change.snapshot.OpenedSnapshot;
-import dev.quorate.change.snapshot.SnapshotDirectory;
-import dev.quorate.change.snapshot.StoredSnapshot;
-import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.rescue.snapshot.follow.FollowCommands;

@@ -1,12 +1,12 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.destination.BackupDestination;
+import dev.quorate.backup.destination.ContinuousBackups;
+import dev.quorate.backup.destination.DestinationSurvey;
+import dev.quorate.backup.destination.Span;
+import dev.quorate.backup.snapshot.SnapshotStorage;
+import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.backup.BackupDestination;
-import dev.quorate.change.backup.ContinuousBackups;
-import dev.quorate.change.backup.DestinationSurvey;
-import dev.quorate.change.backup.Span;
-import dev.quorate.change.snapshot.SnapshotStorage;
-import dev.quorate.change.snapshot.StoredSnapshot;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
 import java.util.ArrayList;

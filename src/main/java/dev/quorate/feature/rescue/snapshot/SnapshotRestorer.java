@@ -2,12 +2,12 @@ package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.backup.snapshot.RestoreRequest;
+import dev.quorate.backup.snapshot.RestoreTool;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.binary.EtcdBinaries;
-import dev.quorate.change.snapshot.RestoreRequest;
-import dev.quorate.change.snapshot.RestoreTool;
+import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotFile.Inspection;
 import dev.quorate.format.snapshot.SnapshotStatus;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.change.snapshot.SnapshotCompression;
-import dev.quorate.change.snapshot.WorkDirectory;
+import dev.quorate.backup.snapshot.SnapshotCompression;
+import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Files;

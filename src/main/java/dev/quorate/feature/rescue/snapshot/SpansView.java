@@ -1,8 +1,8 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.destination.DestinationSurvey;
+import dev.quorate.backup.destination.Span;
 import dev.quorate.base.time.PointInTime;
-import dev.quorate.change.backup.DestinationSurvey;
-import dev.quorate.change.backup.Span;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;

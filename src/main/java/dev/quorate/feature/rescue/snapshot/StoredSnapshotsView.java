@@ -1,12 +1,12 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.destination.SnapshotName;
+import dev.quorate.backup.destination.Span;
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.SnapshotManifest;
+import dev.quorate.backup.snapshot.SnapshotStorage;
+import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.backup.SnapshotName;
-import dev.quorate.change.backup.Span;
-import dev.quorate.change.snapshot.LocalStorage;
-import dev.quorate.change.snapshot.SnapshotManifest;
-import dev.quorate.change.snapshot.SnapshotStorage;
-import dev.quorate.change.snapshot.StoredSnapshot;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.LineSink;

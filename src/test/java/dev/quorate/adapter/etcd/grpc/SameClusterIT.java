@@ -9,7 +9,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.adapter.etcd.RangeRequest;
-import dev.quorate.change.journal.RecordedRetirements;
+import dev.quorate.cluster.records.RecordedRetirements;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;

@@ -2,8 +2,8 @@ package dev.quorate.change.step.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.change.node.NodeFile;
-import dev.quorate.change.node.NodeLayout;
+import dev.quorate.cluster.node.NodeFile;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;

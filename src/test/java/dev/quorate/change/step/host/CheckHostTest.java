@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ServiceStatus;
-import dev.quorate.change.node.HostNeeds;
-import dev.quorate.change.node.MemberStorage;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.StorageProblem;
 import dev.quorate.change.step.member.MoveLeftoversAside;
+import dev.quorate.cluster.node.HostNeeds;
+import dev.quorate.cluster.node.MemberStorage;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.StorageProblem;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;

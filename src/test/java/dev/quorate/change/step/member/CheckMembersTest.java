@@ -2,8 +2,8 @@ package dev.quorate.change.step.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.change.node.JoiningMember;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.NodeSettings;

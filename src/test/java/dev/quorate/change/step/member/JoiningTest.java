@@ -9,7 +9,7 @@ import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Polling;
-import dev.quorate.change.node.JoiningMember;
+import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ServiceStatus.State;
-import dev.quorate.change.node.JoiningMember;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.FakeCluster;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.change.hosts.ClusterHosts;
+import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
-import dev.quorate.change.home.ClusterDirectory;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.feature.admin.cluster.lint.NameResolver;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;

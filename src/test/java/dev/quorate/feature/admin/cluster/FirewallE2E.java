@@ -3,10 +3,10 @@ package dev.quorate.feature.admin.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.ssh.SshQuestions;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.ConfigurationSpec;

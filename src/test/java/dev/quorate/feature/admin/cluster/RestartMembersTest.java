@@ -3,11 +3,11 @@ package dev.quorate.feature.admin.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.change.home.JoinedMembers;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;

@@ -3,7 +3,7 @@ package dev.quorate.feature.admin.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.x509.FileNames;
-import dev.quorate.change.home.KnownCluster;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.pki.IndexEntry;
 import dev.quorate.model.pki.PkiStore;

@@ -6,7 +6,7 @@ import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.time.Polling;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.FakeCluster;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.quorate.feature.observe.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.change.diagnosis.DiagnosisRules;
-import dev.quorate.session.health.ClusterCondition;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.testing.FakeCluster;

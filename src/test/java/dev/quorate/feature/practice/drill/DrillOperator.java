@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.Program;
 import dev.quorate.Program.Result;
-import dev.quorate.change.home.ClusterDirectory;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.etcd.EtcdBinaries;

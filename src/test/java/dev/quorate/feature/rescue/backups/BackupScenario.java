@@ -13,7 +13,8 @@ import java.util.SplittableRandom;
  * @param every the agent's {@code --every}
  * @param keep the agent's {@code --keep}
  */
-record BackupScenario(String version, boolean s3, Duration every, int keep, boolean compress, List<Event> events) {
+public record BackupScenario(
+        String version, boolean s3, Duration every, int keep, boolean compress, List<Event> events) {
 
     private static final List<String> VERSIONS =
             List.of(EtcdBinaries.V3_4, EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7);

@@ -3,7 +3,7 @@ package dev.quorate.feature.rescue.disasters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.x509.IssuedCertificate;
-import dev.quorate.change.home.KnownCluster;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.feature.rescue.disasters.Clients.Write;
 import dev.quorate.feature.rescue.disasters.Fault.Kind;
 import dev.quorate.feature.rescue.disasters.Fault.Part;

@@ -2,9 +2,9 @@ package dev.quorate.feature.rescue.disasters;
 
 import dev.quorate.Program;
 import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.feature.rescue.disasters.Fault.Kind;
 import dev.quorate.feature.rescue.disasters.Report.Step;
-import dev.quorate.session.advice.Action;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

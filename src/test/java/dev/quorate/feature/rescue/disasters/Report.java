@@ -2,9 +2,9 @@ package dev.quorate.feature.rescue.disasters;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.session.advice.Action;
-import dev.quorate.session.advice.Precondition;
-import dev.quorate.session.health.Cause;
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Precondition;
+import dev.quorate.diagnosis.result.Cause;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

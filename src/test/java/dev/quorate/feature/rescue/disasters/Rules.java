@@ -1,9 +1,9 @@
 package dev.quorate.feature.rescue.disasters;
 
 import dev.quorate.Program;
+import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.feature.rescue.disasters.Clients.Write;
 import dev.quorate.feature.rescue.disasters.Report.Step;
-import dev.quorate.session.advice.Action;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;

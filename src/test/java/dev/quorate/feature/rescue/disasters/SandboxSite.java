@@ -3,7 +3,7 @@ package dev.quorate.feature.rescue.disasters;
 import dev.quorate.adapter.remote.local.LocalService;
 import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.base.time.Sleeper;
-import dev.quorate.change.home.ClusterDirectory;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.rescue.disasters;
 
+import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.feature.rescue.disasters.Fault.Kind;
-import dev.quorate.session.health.Cause;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

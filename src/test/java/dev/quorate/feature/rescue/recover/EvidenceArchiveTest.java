@@ -3,6 +3,8 @@ package dev.quorate.feature.rescue.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.diagnosis.collect.AssessedCluster;
+import dev.quorate.diagnosis.rules.BrokenCluster;
 import dev.quorate.testing.etcd.Shell;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
-import dev.quorate.change.home.JoinedMembers;
+import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.etcd.IndependentClient;

@@ -3,7 +3,7 @@ package dev.quorate.feature.rescue.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.Shell;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.testing.LocalCluster;

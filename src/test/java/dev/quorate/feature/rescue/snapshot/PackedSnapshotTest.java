@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.Program;
-import dev.quorate.change.backup.WrittenDestination;
-import dev.quorate.change.snapshot.StoredSnapshot;
+import dev.quorate.backup.destination.WrittenDestination;
+import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.format.snapshot.Packing;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotUnpacker;

@@ -15,9 +15,9 @@ import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
-import dev.quorate.change.snapshot.VerifiedSnapshot;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.TrailingDigest;
 import dev.quorate.kernel.output.OutputFormat;
@@ -132,7 +132,7 @@ class RealSnapshotsIT {
 
     private void assertDrillPasses(SnapshotFile file) throws InterruptedException {
         Host here = new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real()));
-        var restoring = new SnapshotRestorer(here, new dev.quorate.change.binary.EtcdBinaries(here, System.getenv()));
+        var restoring = new SnapshotRestorer(here, new dev.quorate.cluster.binary.EtcdBinaries(here, System.getenv()));
 
         RestoreDrillView drill = new RestoreDrill(restoring, clients, new StateDirectory(directory), Clock.systemUTC())
                 .run(file, _ -> {});

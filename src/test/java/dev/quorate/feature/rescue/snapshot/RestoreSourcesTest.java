@@ -1,16 +1,16 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import static dev.quorate.change.backup.WrittenDestination.time;
+import static dev.quorate.backup.destination.WrittenDestination.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.change.backup.ContinuousBackups;
-import dev.quorate.change.backup.KnownDestinations;
-import dev.quorate.change.backup.SnapshotLocations;
-import dev.quorate.change.backup.WrittenDestination;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.ClusterDirectory;
-import dev.quorate.change.journal.LastSnapshot;
-import dev.quorate.change.snapshot.SnapshotDirectory;
+import dev.quorate.backup.destination.ContinuousBackups;
+import dev.quorate.backup.destination.KnownDestinations;
+import dev.quorate.backup.destination.SnapshotLocations;
+import dev.quorate.backup.destination.WrittenDestination;
+import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.backup.snapshot.SnapshotDirectory;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.session.ContextStore;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;

@@ -3,11 +3,11 @@ package dev.quorate.feature.rescue.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.change.snapshot.LocalStorage;
-import dev.quorate.change.snapshot.Retention;
-import dev.quorate.change.snapshot.SnapshotDirectory;
-import dev.quorate.change.snapshot.SnapshotManifest;
-import dev.quorate.change.snapshot.StoredSnapshot;
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.Retention;
+import dev.quorate.backup.snapshot.SnapshotDirectory;
+import dev.quorate.backup.snapshot.SnapshotManifest;
+import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.TinyDatabase;
 import dev.quorate.session.StateDirectory;

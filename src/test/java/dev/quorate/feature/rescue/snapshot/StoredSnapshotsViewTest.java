@@ -2,8 +2,8 @@ package dev.quorate.feature.rescue.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.change.snapshot.LocalStorage;
-import dev.quorate.change.snapshot.StoredSnapshot;
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.kernel.output.Table;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.quorate.feature.admin.cluster.upgrade;
 
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.stages.SaveSnapshot;
 import dev.quorate.change.stages.VersionStages;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;

@@ -2,8 +2,8 @@ package dev.quorate.feature.admin.cluster.upgrade;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.change.binary.EtcdProgram;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.binary.EtcdProgram;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.admin.cluster.upgrade;
 
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.plan.CheckStep;

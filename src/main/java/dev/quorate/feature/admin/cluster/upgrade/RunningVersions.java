@@ -7,7 +7,7 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.feature.admin.cluster.upgrade.VersionHop.Direction;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;

@@ -6,7 +6,7 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -1,10 +1,10 @@
 package dev.quorate.feature.admin.cluster.upgrade;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.journal.ChangeOrder;
 import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;

@@ -1,10 +1,10 @@
 package dev.quorate.feature.admin.cluster.upgrade;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.feature.admin.cluster.upgrade.VersionHop.Direction;
 import dev.quorate.kernel.command.Invocation;
 import java.util.List;

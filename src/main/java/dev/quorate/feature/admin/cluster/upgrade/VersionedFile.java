@@ -3,7 +3,7 @@ package dev.quorate.feature.admin.cluster.upgrade;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.KnownCluster;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.model.spec.EtcdSpec.Source;
 import dev.quorate.model.spec.file.ClusterText;
 

@@ -1,6 +1,6 @@
 package dev.quorate.feature.observe.doctor.check;
 
-import dev.quorate.change.backup.BackupProgress;
+import dev.quorate.backup.destination.BackupProgress;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Findings;
 import dev.quorate.kernel.output.Quoting;

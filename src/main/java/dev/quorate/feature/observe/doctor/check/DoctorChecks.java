@@ -17,7 +17,7 @@ import static dev.quorate.feature.observe.doctor.check.CheckInput.SERVED_CERTIFI
 import static dev.quorate.feature.observe.doctor.check.CheckInput.STATUS;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.V2_KEYS;
 
-import dev.quorate.change.diagnosis.Assessment;
+import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Findings;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.observe.doctor.check;
 
 import dev.quorate.base.time.DurationText;
-import dev.quorate.change.evidence.HostEvidence;
+import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;

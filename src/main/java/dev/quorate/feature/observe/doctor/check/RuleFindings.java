@@ -1,18 +1,18 @@
 package dev.quorate.feature.observe.doctor.check;
 
-import dev.quorate.change.diagnosis.Assessment;
-import dev.quorate.change.evidence.MemberCondition;
-import dev.quorate.change.evidence.MemberEvidence;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.MemberCondition;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.finding.Severity;
-import dev.quorate.session.advice.Advice;
-import dev.quorate.session.health.Cause;
-import dev.quorate.session.health.ClusterCondition;
-import dev.quorate.session.health.Diagnosis;
 import dev.quorate.session.health.MemberState;
-import dev.quorate.session.health.Observation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.feature.observe.doctor.check;
 
-import dev.quorate.change.hosts.HostReply;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.HostReading;
 import dev.quorate.kernel.finding.Findings;

@@ -1,6 +1,6 @@
 package dev.quorate.feature.observe.doctor.reading;
 
-import dev.quorate.change.backup.BackupProgress;
+import dev.quorate.backup.destination.BackupProgress;
 import dev.quorate.session.health.LeaseCount;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.SizeLog;

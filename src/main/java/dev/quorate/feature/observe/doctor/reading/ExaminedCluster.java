@@ -1,7 +1,7 @@
 package dev.quorate.feature.observe.doctor.reading;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.change.schedule.ScheduleStatus;
+import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.session.health.ClusterState;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

@@ -1,8 +1,8 @@
 package dev.quorate.feature.observe.doctor.reading;
 
-import dev.quorate.change.evidence.HostEvidence;
-import dev.quorate.change.evidence.StrayFiles;
-import dev.quorate.change.schedule.ScheduleStatus;
+import dev.quorate.backup.schedule.ScheduleStatus;
+import dev.quorate.diagnosis.evidence.HostEvidence;
+import dev.quorate.diagnosis.evidence.StrayFiles;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;

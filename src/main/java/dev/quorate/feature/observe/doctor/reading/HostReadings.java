@@ -1,6 +1,6 @@
 package dev.quorate.feature.observe.doctor.reading;
 
-import dev.quorate.change.hosts.HostReply;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.kernel.plan.StepOutcome;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.PassphraseSource;
-import dev.quorate.change.home.KnownCluster;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRenewals;
 import dev.quorate.model.spec.ClusterAuthority;

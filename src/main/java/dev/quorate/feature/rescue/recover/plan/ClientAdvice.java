@@ -1,8 +1,8 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.Bytes;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.model.nodeconfig.Setting;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.time.Polling;
-import dev.quorate.change.node.RunningCluster;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

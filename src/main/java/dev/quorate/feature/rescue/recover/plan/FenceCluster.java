@@ -1,12 +1,12 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.identity.ClusterRecord;
-import dev.quorate.change.journal.LearnedRecord;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.ContainerSupport;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.FenceMember;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.cluster.records.LearnedRecord;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;

@@ -2,7 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

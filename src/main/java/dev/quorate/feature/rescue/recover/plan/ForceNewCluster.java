@@ -2,11 +2,12 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.ClusterDirectory;
-import dev.quorate.change.home.JoinedMembers;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.ContainerSupport;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.diagnosis.evidence.CombinedData;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;

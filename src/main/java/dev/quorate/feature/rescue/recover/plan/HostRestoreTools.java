@@ -2,12 +2,12 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.backup.snapshot.RestoreTool;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.binary.EtcdBinaries;
-import dev.quorate.change.node.MemberPrograms;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.snapshot.RestoreTool;
+import dev.quorate.cluster.binary.EtcdBinaries;
+import dev.quorate.cluster.node.MemberPrograms;
+import dev.quorate.cluster.node.Node;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

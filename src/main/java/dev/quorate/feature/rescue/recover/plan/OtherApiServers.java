@@ -2,8 +2,8 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.change.kubernetes.ApiServers;
-import dev.quorate.change.snapshot.VerifiedSnapshot;
 import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotKeys;

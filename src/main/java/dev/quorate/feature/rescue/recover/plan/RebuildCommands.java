@@ -1,11 +1,11 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;

@@ -1,10 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.home.JoinedMembers;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.kubernetes.ApiServers;
-import dev.quorate.change.node.NodeLayout;
-import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.ContainerSupport;
 import dev.quorate.change.operation.OperationContext;
@@ -13,6 +9,10 @@ import dev.quorate.change.step.host.CheckManifest;
 import dev.quorate.change.step.member.MoveLeader;
 import dev.quorate.change.step.member.RevertDataDirectory;
 import dev.quorate.change.step.member.StopMember;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;

@@ -1,18 +1,18 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.adoption.CheckAuthority;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.adoption.CheckAuthority;
 import dev.quorate.change.certificate.CertificateInstallation;
 import dev.quorate.change.certificate.StoreStep;
-import dev.quorate.change.home.ClientSettings;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.certificate.IssueCertificates;
 import dev.quorate.change.step.member.AwaitHealthy;
+import dev.quorate.cluster.home.ClientSettings;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;

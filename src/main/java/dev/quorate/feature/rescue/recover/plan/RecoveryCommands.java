@@ -1,17 +1,17 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.backup.destination.PointFlags;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.backup.PointFlags;
-import dev.quorate.change.home.ClusterChoice;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.RunningCluster;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.RandomToken;
 import dev.quorate.change.operation.RootCertificate;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.BadValueException;

@@ -1,9 +1,9 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.base.failure.FailureException;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;

@@ -1,15 +1,15 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.evidence.RecoveryPhase;
-import dev.quorate.change.evidence.UnfinishedRecovery;
-import dev.quorate.change.home.ClusterLock;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.cluster.home.ClusterLock;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.diagnosis.evidence.RecoveryPhase;
+import dev.quorate.diagnosis.evidence.UnfinishedRecovery;
 import dev.quorate.format.datadir.DataDirectory;
 import java.time.Clock;
 import java.time.Duration;

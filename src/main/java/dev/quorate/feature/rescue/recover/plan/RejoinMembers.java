@@ -1,9 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.base.time.Polling;
-import dev.quorate.change.home.ClusterDirectory;
-import dev.quorate.change.home.JoinedMembers;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.ContainerSupport;
@@ -13,6 +10,9 @@ import dev.quorate.change.stages.FenceMember;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.StartMember;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;

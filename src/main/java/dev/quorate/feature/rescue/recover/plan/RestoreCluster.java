@@ -1,12 +1,12 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.ContainerSupport;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;

@@ -1,12 +1,12 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.backup.snapshot.RestoreRequest;
+import dev.quorate.backup.snapshot.RestoreTool;
 import dev.quorate.base.job.ByteProgress;
-import dev.quorate.change.node.JoiningMember;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.OtherUsers;
-import dev.quorate.change.snapshot.RestoreRequest;
-import dev.quorate.change.snapshot.RestoreTool;
+import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.OtherUsers;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

@@ -1,15 +1,15 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.backup.destination.BackupDestination;
+import dev.quorate.backup.destination.ContinuousBackups;
+import dev.quorate.backup.destination.PointFlags;
+import dev.quorate.backup.destination.RestorePoint;
+import dev.quorate.backup.destination.SeriesEnd;
+import dev.quorate.backup.snapshot.OpenedSnapshot;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.base.time.PointInTime;
-import dev.quorate.change.backup.BackupDestination;
-import dev.quorate.change.backup.ContinuousBackups;
-import dev.quorate.change.backup.PointFlags;
-import dev.quorate.change.backup.RestorePoint;
-import dev.quorate.change.backup.SeriesEnd;
-import dev.quorate.change.home.KnownCluster;
-import dev.quorate.change.snapshot.OpenedSnapshot;
-import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.kernel.command.Invocation;

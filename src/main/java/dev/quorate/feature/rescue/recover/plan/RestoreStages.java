@@ -1,9 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.identity.ExcludedMember;
 import dev.quorate.change.kubernetes.ApiServers;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.FenceMember;
@@ -11,6 +8,9 @@ import dev.quorate.change.stages.HostPreparation;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.member.RevertDataDirectory;
 import dev.quorate.change.step.member.StartMember;
+import dev.quorate.cluster.identity.ExcludedMember;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;

@@ -1,13 +1,13 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.backup.snapshot.RestoreTool;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.identity.ClusterRecord;
-import dev.quorate.change.identity.RecordCopies;
-import dev.quorate.change.journal.RevisionRecord;
-import dev.quorate.change.node.Node;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.snapshot.RestoreTool;
+import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.format.datadir.DataDirectories;
 import java.util.Optional;
 

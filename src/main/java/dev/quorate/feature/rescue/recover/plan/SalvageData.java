@@ -1,6 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;

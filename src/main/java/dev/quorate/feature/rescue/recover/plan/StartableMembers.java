@@ -1,9 +1,9 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.base.failure.Interruption;
-import dev.quorate.change.evidence.MemberData;
-import dev.quorate.change.node.NodeLayout;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.diagnosis.evidence.MemberData;
 import dev.quorate.format.datadir.DataDirectory;
 import java.util.ArrayList;
 import java.util.List;

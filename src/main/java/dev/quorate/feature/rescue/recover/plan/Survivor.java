@@ -1,6 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.format.datadir.DataDirectory;
 import java.util.Optional;
 

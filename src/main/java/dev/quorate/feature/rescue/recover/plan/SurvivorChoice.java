@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.diagnosis.evidence.CombinedData;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.concurrent.ParallelWork;
-import dev.quorate.change.evidence.MemberData;
-import dev.quorate.change.node.Node;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.diagnosis.evidence.MemberData;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogPosition;
 import dev.quorate.kernel.plan.StepState;

@@ -1,6 +1,8 @@
 package dev.quorate.feature.rescue.snapshot.follow;
 
-import dev.quorate.change.snapshot.Retention;
+import dev.quorate.backup.agent.BackupAgentSettings;
+import dev.quorate.backup.agent.SnapshotSaving;
+import dev.quorate.backup.snapshot.Retention;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.BadValueException;

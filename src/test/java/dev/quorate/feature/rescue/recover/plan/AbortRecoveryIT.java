@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.quorate.Program;
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.Interruption;
-import dev.quorate.change.node.MemberStorage;
-import dev.quorate.change.node.Node;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.snapshot.VerifiedSnapshot;
 import dev.quorate.change.step.member.StopMember;
+import dev.quorate.cluster.node.MemberStorage;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepOutcome;

@@ -3,8 +3,8 @@ package dev.quorate.feature.rescue.recover.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Bytes;
-import dev.quorate.change.node.Node;
-import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.TestNode;

@@ -3,8 +3,8 @@ package dev.quorate.feature.rescue.recover.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.FileAccess;
-import dev.quorate.change.binary.EtcdBinaries;
-import dev.quorate.change.snapshot.RestoreTool;
+import dev.quorate.backup.snapshot.RestoreTool;
+import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.TestNode;
 import java.nio.file.Files;

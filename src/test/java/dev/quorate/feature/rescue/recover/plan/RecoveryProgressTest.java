@@ -2,7 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.change.evidence.RecoveryPhase;
+import dev.quorate.diagnosis.evidence.RecoveryPhase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.change.home.ClusterDirectory;
+import dev.quorate.cluster.home.ClusterDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

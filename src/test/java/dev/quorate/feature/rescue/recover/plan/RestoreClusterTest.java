@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.home.KnownCluster;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.snapshot.VerifiedSnapshot;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterDocument;

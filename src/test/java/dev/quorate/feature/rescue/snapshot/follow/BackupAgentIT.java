@@ -3,9 +3,9 @@ package dev.quorate.feature.rescue.snapshot.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
+import dev.quorate.backup.destination.BackupDestination;
+import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.base.files.PrivateFiles;
-import dev.quorate.change.backup.BackupDestination;
-import dev.quorate.change.snapshot.LocalStorage;
 import dev.quorate.format.snapshot.SnapshotContents;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;

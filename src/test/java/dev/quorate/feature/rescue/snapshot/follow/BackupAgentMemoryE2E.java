@@ -2,8 +2,8 @@ package dev.quorate.feature.rescue.snapshot.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.change.backup.BackupDestination;
-import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.backup.destination.BackupDestination;
+import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.Waits;

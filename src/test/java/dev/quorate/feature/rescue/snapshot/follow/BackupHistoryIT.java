@@ -3,12 +3,12 @@ package dev.quorate.feature.rescue.snapshot.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
+import dev.quorate.backup.destination.BackupDestination;
+import dev.quorate.backup.destination.ChangeFileName;
+import dev.quorate.backup.destination.SeriesEnd;
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.base.files.Sha256;
-import dev.quorate.change.backup.BackupDestination;
-import dev.quorate.change.backup.ChangeFileName;
-import dev.quorate.change.backup.SeriesEnd;
-import dev.quorate.change.snapshot.LocalStorage;
-import dev.quorate.change.snapshot.SnapshotDirectory;
 import dev.quorate.format.changes.BackupPosition;
 import dev.quorate.format.changes.ChangeBatch;
 import dev.quorate.format.changes.ChangeFileReader;

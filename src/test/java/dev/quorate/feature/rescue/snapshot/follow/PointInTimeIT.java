@@ -2,9 +2,9 @@ package dev.quorate.feature.rescue.snapshot.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.change.backup.BackupDestination;
-import dev.quorate.change.backup.RestorePoint;
-import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.backup.destination.BackupDestination;
+import dev.quorate.backup.destination.RestorePoint;
+import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;

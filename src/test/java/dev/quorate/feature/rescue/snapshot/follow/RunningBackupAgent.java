@@ -3,11 +3,11 @@ package dev.quorate.feature.rescue.snapshot.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
+import dev.quorate.backup.destination.BackupDestination;
+import dev.quorate.backup.destination.SeriesEnd;
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.backup.BackupDestination;
-import dev.quorate.change.backup.SeriesEnd;
-import dev.quorate.change.snapshot.LocalStorage;
-import dev.quorate.change.snapshot.SnapshotStorage;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.Waits;
 import java.nio.file.Path;

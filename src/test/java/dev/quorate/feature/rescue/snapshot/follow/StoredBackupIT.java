@@ -3,8 +3,8 @@ package dev.quorate.feature.rescue.snapshot.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
+import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.base.concurrent.Daemons;
-import dev.quorate.change.snapshot.LocalStorage;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code /c}, and revision 8 deletes {@code /a}.
  */
 class StoredBackupIT {
-    private static final Path STORED = Path.of("src/test/resources/dev/quorate/change/backup/cf8bd1d9");
+    private static final Path STORED = Path.of("src/test/resources/dev/quorate/backup/destination/cf8bd1d9");
 
     @TempDir
     Path directory;

@@ -1,0 +1,79 @@
+package dev.quorate.adoption;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.Firewall;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.SshSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Adopts an existing cluster: reads its member list, then inspects each host.
+ *
+ * @param hosts returns the host of a member
+ */
+public record Adopter(Function<NodeSpec, Host> hosts) {
+
+    /**
+     * What to adopt, and how.
+     *
+     * @param name name of the cluster
+     * @param version the etcd version that the members run
+     * @param unit the unit that starts etcd on every host; searched for if empty
+     * @param ssh how to reach the hosts
+     */
+    public record Request(String name, EtcdVersion version, Optional<String> unit, SshSpec ssh) {}
+
+    /**
+     * The members in the member list, each with the address for SSH.
+     *
+     * @param ways the addresses for SSH by member name, where they differ from those in the member list
+     */
+    public static List<NodeSpec> nodes(List<Member> members, Map<String, String> ways) {
+        List<NodeSpec> nodes = new ArrayList<>();
+        for (Member member : members) {
+            FoundUrl url = Stream.concat(member.peerUrls().stream(), member.clientUrls().stream())
+                    .map(FoundUrl::parse)
+                    .flatMap(Optional::stream)
+                    .findFirst()
+                    .orElseThrow(() -> OperatorException.of(
+                            ExitCode.INVALID_INPUT, "member " + member.hexId() + " has no URL that contains a host"));
+            String name = member.started() ? member.name() : member.hexId();
+            nodes.add(NodeSpec.of(name, url.host()).withHost(Optional.ofNullable(ways.get(name))));
+        }
+        return nodes;
+    }
+
+    /** Inspects the hosts of all {@code nodes}, in order. Fails if one of them cannot be read. */
+    public Adoption adopt(List<NodeSpec> nodes, Request request) throws InterruptedException {
+        List<FoundMember> found = new ArrayList<>();
+        for (NodeSpec node : nodes) {
+            FoundMember member = new MemberInspector(hosts.apply(node), request.version()).at(node, request.unit());
+            found.add(member.placed());
+        }
+        Adoption adoption = new RoundTrip(found, nodes.stream().map(hosts).toList())
+                .check(Adoption.of(request.name(), found, request.version(), request.ssh()));
+        List<Firewall> firewalls = IntStream.range(0, nodes.size())
+                .mapToObj(index -> new Firewall(
+                        hosts.apply(nodes.get(index)), found.get(index).host().firewall()))
+                .toList();
+        if (adoption.spec().service().hasPods()) {
+            return adoption; // the rules of a node serve more than etcd, and the CA stays with kubeadm
+        }
+        adoption = new FoundFirewalls(firewalls).addTo(adoption);
+        for (String unknown : new FoundCertificates(found).unknown()) {
+            adoption = adoption.and(unknown
+                    + ": the certificate could not be read, so the cluster file uses the default certificate settings");
+        }
+        return adoption;
+    }
+}

@@ -1,0 +1,161 @@
+package dev.quorate.adoption;
+
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.model.nodeconfig.FoundSettings;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.ProcessManager;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.PortSettings;
+import dev.quorate.model.spec.TlsMode;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A member as it was found on its host.
+ *
+ * @param member its name, its address and how to reach its host
+ * @param certificates the certificates that could be read, by path
+ * @param unmanageable why its files must not be changed; empty if they explain how it runs
+ */
+record FoundMember(
+        NodeSpec member,
+        FoundUnit unit,
+        FoundSettings found,
+        Map<Path, CertificateChain> certificates,
+        FoundHost host,
+        Optional<String> unmanageable) {
+
+    FoundMember {
+        certificates = Map.copyOf(certificates);
+    }
+
+    FoundMember(
+            NodeSpec member,
+            FoundUnit unit,
+            FoundSettings found,
+            Map<Path, CertificateChain> certificates,
+            FoundHost host) {
+        this(member, unit, found, certificates, host, Optional.empty());
+    }
+
+    FoundMember as(NodeSpec other) {
+        return new FoundMember(other, unit, found, certificates, host, unmanageable);
+    }
+
+    boolean isPod() {
+        return found.keeper().equals(Optional.of(ProcessManager.KUBELET));
+    }
+
+    Optional<String> setting(Setting setting) {
+        return found.settings().get(setting).filter(value -> !value.isEmpty());
+    }
+
+    Optional<Path> path(Setting setting) {
+        return setting(setting).flatMap(any -> found.settings().path(setting)).map(unit::resolve);
+    }
+
+    Optional<Certificate> certificate(Setting setting) {
+        return chain(setting).map(CertificateChain::leaf);
+    }
+
+    /** The certificates in the file that a setting names. */
+    Optional<CertificateChain> chain(Setting setting) {
+        return path(setting).map(certificates::get);
+    }
+
+    /** The values of a setting that is a list. */
+    List<String> list(Setting setting) {
+        return found.settings().list(setting);
+    }
+
+    /** The URLs of a setting. */
+    List<FoundUrl> urls(Setting setting) {
+        return list(setting).stream()
+                .map(FoundUrl::parse)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** This member with the address it listens on, if the member list has only a name, and with the names it advertises. */
+    FoundMember placed() {
+        List<String> names = Stream.of(Setting.INITIAL_ADVERTISE_PEER_URLS, Setting.ADVERTISE_CLIENT_URLS)
+                .flatMap(setting -> urls(setting).stream())
+                .filter(url -> !url.isAddress())
+                .map(FoundUrl::host)
+                .distinct()
+                .toList();
+        String address = address();
+        Optional<String> way = member.host().or(() -> Optional.of(member.address()));
+        NodeSpec placed = new NodeSpec(
+                member.name(),
+                address,
+                way.filter(host -> !host.equals(address)),
+                names.stream().filter(name -> !name.equals(address)).toList(),
+                List.of(),
+                member.zone(),
+                member.ssh());
+        return as(placed);
+    }
+
+    private String address() {
+        return Stream.of(Setting.LISTEN_PEER_URLS, Setting.INITIAL_ADVERTISE_PEER_URLS, Setting.LISTEN_CLIENT_URLS)
+                .flatMap(setting -> urls(setting).stream())
+                .filter(url -> url.isAddress() && !url.everywhere() && !url.loopback())
+                .map(FoundUrl::host)
+                .findFirst()
+                .orElse(member.address());
+    }
+
+    TlsMode clientTls() {
+        return tls(PortSettings.CLIENTS, Setting.ADVERTISE_CLIENT_URLS, Setting.LISTEN_CLIENT_URLS);
+    }
+
+    TlsMode peerTls() {
+        return tls(PortSettings.PEERS, Setting.INITIAL_ADVERTISE_PEER_URLS, Setting.LISTEN_PEER_URLS);
+    }
+
+    /** As in etcd, the scheme decides whether TLS is used, a certificate overrides auto-tls, and a trusted CA is enough to require certificates. */
+    private TlsMode tls(PortSettings port, Setting advertised, Setting listening) {
+        if (mainUrl(advertised)
+                .or(() -> mainUrl(listening))
+                .filter(FoundUrl::encrypted)
+                .isEmpty()) {
+            return TlsMode.NONE;
+        }
+        if (setting(port.certificate()).isEmpty()) {
+            return isOn(port.auto()) ? TlsMode.AUTO : TlsMode.MUTUAL;
+        }
+        return setting(port.authority()).isPresent() || isOn(port.verifies()) ? TlsMode.MUTUAL : TlsMode.SERVER_ONLY;
+    }
+
+    private boolean isOn(Setting setting) {
+        return setting(setting).filter("true"::equals).isPresent();
+    }
+
+    /** The first URL of a setting that other hosts can reach, else its first. URLs with TLS come before those without. */
+    Optional<FoundUrl> mainUrl(Setting setting) {
+        return urls(setting).stream()
+                .min(Comparator.comparing(FoundUrl::loopback).thenComparing(url -> !url.encrypted()));
+    }
+
+    /** Its data directory. etcd's default is {@code NAME.etcd} in the working directory. */
+    Path dataDirectory() {
+        return options().path(Setting.DATA_DIR).orElseThrow();
+    }
+
+    /** Its options, with the data directory filled in and with absolute paths. */
+    NodeSettings options() {
+        NodeSettings written = found.settings();
+        // In a copy of a unit, the name may still have a specifier.
+        return unit.resolve(
+                written.get(Setting.DATA_DIR).isPresent()
+                        ? written
+                        : written.with(Setting.DATA_DIR, member.name() + ".etcd"));
+    }
+}

@@ -1,0 +1,187 @@
+package dev.quorate.adoption;
+
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.UnitFile;
+import dev.quorate.model.nodeconfig.UnitName;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The unit that starts a member. That of a static pod has no text.
+ *
+ * @param name without {@code .service}
+ * @param file the unit file itself, not its drop-ins
+ * @param text the text of the unit and its drop-ins
+ * @param files the text of the wrapper script and of the configuration files, as far as they have been read
+ * @param process the etcd that the unit is running, if it has been looked for
+ * @param directory the working directory of etcd, if the host was asked for it
+ */
+record FoundUnit(
+        String name,
+        Path file,
+        String text,
+        Map<Path, String> files,
+        Optional<EtcdProcess> process,
+        Optional<Path> directory) {
+
+    /** What {@code systemctl cat} writes above each file. */
+    private static final Pattern HEADING = Pattern.compile("(?m)^# (/\\S+)$");
+
+    private static final Pattern VARIABLE = Pattern.compile("(?m)^\\s*(export\\s+)?ETCD_\\w+=");
+
+    private static final Pattern CHANGE_OF_DIRECTORY = Pattern.compile("\\b(cd|pushd)\\s|--chdir");
+
+    FoundUnit {
+        files = Map.copyOf(files);
+    }
+
+    FoundUnit(String name, Path file, String text) {
+        this(name, file, text, Map.of(), Optional.empty(), Optional.empty());
+    }
+
+    /** @param hostName the value for specifiers such as {@code %H}; empty if it is not known */
+    static FoundUnit of(String name, String text, String hostName) {
+        return of(name, new UnitName(name, Optional.of(hostName).filter(host -> !host.isEmpty())).fill(text));
+    }
+
+    private static FoundUnit of(String name, String text) {
+        Matcher heading = HEADING.matcher(text);
+        Path file = heading.find() ? Path.of(heading.group(1)) : Path.of("/etc/systemd/system", name + ".service");
+        return new FoundUnit(name, file, text);
+    }
+
+    UnitFile parsed() {
+        UnitFile unit = UnitFile.parse(text);
+        return unit.wrapper().map(files::get).map(unit::withScript).orElse(unit);
+    }
+
+    FoundUnit withFiles(Map<Path, String> texts) {
+        return new FoundUnit(name, file, text, texts, process, directory);
+    }
+
+    FoundUnit withProcess(Optional<EtcdProcess> running) {
+        return new FoundUnit(name, file, text, files, running, directory);
+    }
+
+    FoundUnit withDirectory(Optional<Path> workingDirectory) {
+        return new FoundUnit(name, file, text, files, process, workingDirectory);
+    }
+
+    /** The YAML file that etcd is started with, if any. */
+    Optional<Path> yamlFile() {
+        return flag("config-file")
+                .or(() -> Optional.ofNullable(parsed().environment().get("ETCD_CONFIG_FILE")))
+                .map(Path::of);
+    }
+
+    /** The file of variables with the most options of etcd; empty if no file that was read has any. */
+    Optional<Path> variablesFile() {
+        return parsed().variableFiles().stream()
+                .filter(path -> optionCount(path) > 0)
+                .max(Comparator.comparingLong(this::optionCount));
+    }
+
+    private long optionCount(Path path) {
+        return VARIABLE.matcher(files.getOrDefault(path, "")).results().count();
+    }
+
+    /** The program that it starts, if any. */
+    Optional<Path> program() {
+        Optional<Path> named = parsed().command().stream().findFirst().map(Path::of);
+        boolean plain = named.filter(
+                        path -> path.isAbsolute() && !path.toString().contains("$"))
+                .isPresent();
+        return plain ? named : process.map(EtcdProcess::program).or(() -> named);
+    }
+
+    /** Whether only the host knows the working directory: the unit has no plain path for it, or a script changes it. */
+    boolean hidesDirectory() {
+        return service("WorkingDirectory")
+                        .filter(path -> !path.matches("/[^%]*"))
+                        .isPresent()
+                || CHANGE_OF_DIRECTORY.matcher(text).find()
+                || parsed().wrapper()
+                        .map(files::get)
+                        .filter(CHANGE_OF_DIRECTORY.asPredicate())
+                        .isPresent();
+    }
+
+    /** {@code path} as etcd sees it from its working directory. */
+    Path resolve(Path path) {
+        return workingDirectory().resolve(path).normalize();
+    }
+
+    /** {@code settings} with the data directory filled in, and with absolute paths. */
+    NodeSettings resolve(NodeSettings settings) {
+        return settings.resolvedIn(workingDirectory());
+    }
+
+    private Path workingDirectory() {
+        return directory.orElseGet(() ->
+                Path.of("/").resolve(service("WorkingDirectory").orElse("/").replaceFirst("^-", "")));
+    }
+
+    /** The user it runs as. */
+    String user() {
+        return service("User").orElse("root");
+    }
+
+    /** A setting of {@code [Service]}. */
+    Optional<String> service(String option) {
+        return Optional.ofNullable(parsed().options().get(option)).filter(value -> !value.isEmpty());
+    }
+
+    /** The last value of a setting anywhere in the unit. */
+    Optional<String> any(String option) {
+        List<String> values = values(option);
+        return values.isEmpty()
+                ? Optional.empty()
+                : Optional.of(values.getLast()).filter(value -> !value.isEmpty());
+    }
+
+    /** The words of a setting that may be given several times; an empty value clears those before it. */
+    List<String> words(String option) {
+        List<String> words = new ArrayList<>();
+        for (String value : values(option)) {
+            if (value.isEmpty()) {
+                words.clear();
+            } else {
+                words.addAll(Arrays.asList(value.split("\\s+")));
+            }
+        }
+        return words;
+    }
+
+    private List<String> values(String option) {
+        return Pattern.compile("(?m)^" + option + "[ \\t]*=[ \\t]*(.*?)[ \\t]*$")
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    /** The value of a flag of its command, in either spelling. */
+    Optional<String> flag(String name) {
+        return flag(parsed().command(), name);
+    }
+
+    static Optional<String> flag(List<String> command, String name) {
+        for (int index = 0; index < command.size(); index++) {
+            String word = command.get(index);
+            if (word.startsWith("--" + name + "=")) {
+                return Optional.of(word.substring(name.length() + 3));
+            }
+            if (word.equals("--" + name) && index + 1 < command.size()) {
+                return Optional.of(command.get(index + 1));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,238 @@
+package dev.quorate.adoption;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.StaticPods;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.HostSettings;
+import dev.quorate.format.datadir.DataDirectories;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ConfigurationSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.ServiceSpec;
+import dev.quorate.model.spec.SshSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adopts a cluster from its hosts alone, so it also works if no member answers and some hosts are gone. The member list is that
+ * in the most complete data directory.
+ *
+ * @param hosts returns the host of a member
+ * @param unit the unit that starts etcd on every host; searched for if empty
+ */
+public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit, SshSpec ssh) {
+    private static final int AT_ONCE = 16;
+
+    private record Installed(NodeSpec reached, FoundMember member, EtcdVersion version, Optional<DataDirectory> data) {}
+
+    /** The hosts at {@code addresses}, named after them because their members are not known yet. */
+    public static List<NodeSpec> unnamed(List<String> addresses) {
+        return addresses.stream().distinct().map(HostSettings::unnamed).toList();
+    }
+
+    /**
+     * @param addresses of hosts, for SSH; one that answers is enough, and the user and port of the first are used for the other members
+     * @throws OperatorException if etcd is found on none of them
+     */
+    public Adoption adopt(String name, List<String> addresses) throws InterruptedException {
+        Map<String, OperatorException> failures = Collections.synchronizedMap(new TreeMap<>());
+        List<NodeSpec> given = unnamed(addresses);
+        Optional<Adoption> containers = new ContainerAdopter(hosts, unit, ssh).adopt(name, given, failures);
+        return containers.isPresent() ? containers.get() : installed(name, given, failures);
+    }
+
+    /** @param failures has the hosts that could not be searched for containers; those that did not answer are not tried again */
+    private Adoption installed(String name, List<NodeSpec> given, Map<String, OperatorException> failures)
+            throws InterruptedException {
+        failures.values().removeIf(failure -> failure.failure().exitCode() == ExitCode.ERROR);
+        SshSpec login = given.getFirst().ssh();
+        List<NodeSpec> answering = given.stream()
+                .filter(node -> !failures.containsKey(node.address()))
+                .toList();
+        List<Installed> found = new ArrayList<>(inspect(answering, Optional.empty(), failures));
+        if (found.stream().map(each -> each.member().unit().name()).distinct().count() > 1) {
+            found = new ArrayList<>(inspect(given, mainUnit(found), failures));
+        }
+        Set<String> tried = given.stream().map(NodeSpec::address).collect(Collectors.toCollection(HashSet::new));
+        Function<Stream<String>, List<NodeSpec>> untried = more -> more.filter(tried::add)
+                .map(address -> NodeSpec.of(address, address).withSsh(login))
+                .toList();
+        if (found.isEmpty()) {
+            OperatorException first = failures.values().iterator().next();
+            found.addAll(inspect(untried.apply(listedWithoutManifest(given, failures)), Optional.empty(), failures));
+            if (found.isEmpty()) {
+                throw first;
+            }
+        }
+        found.addAll(formerPeers(found, untried));
+        List<NodeSpec> next;
+        do {
+            next = untried.apply(missing(found).stream().map(NodeSpec::address));
+            found.addAll(inspect(next, mainUnit(found), failures));
+        } while (!next.isEmpty());
+        return adoption(name, found, login, failures);
+    }
+
+    /** The unit to prefer on other hosts, where that of another cluster may be the only one that runs. */
+    private static Optional<String> mainUnit(List<Installed> found) {
+        return found.stream()
+                .map(Installed::member)
+                .filter(member -> !member.isPod())
+                .map(member -> member.unit().name())
+                .min(Comparator.comparing(name -> !name.equals(ServiceSpec.DEFAULT.name())));
+    }
+
+    /** The members in the data of nodes that have lost their manifests. */
+    private Stream<String> listedWithoutManifest(List<NodeSpec> given, Map<String, OperatorException> failures)
+            throws InterruptedException {
+        List<DataDirectory> data = new ArrayList<>();
+        for (NodeSpec node : given) {
+            Host host = hosts.apply(node);
+            if (Objects.requireNonNull(failures.get(node.address())).failure().exitCode() == ExitCode.INVALID_INPUT
+                    && host.files().stat(StaticPods.FOLDER).isPresent()) {
+                DataDirectories.on(host)
+                        .read(ConfigurationSpec.DEFAULT.dataDirectory())
+                        .ifPresent(data::add);
+            }
+        }
+        return Adopter.nodes(listed(data.stream()).findFirst().orElse(List.of()), Map.of()).stream()
+                .map(NodeSpec::address);
+    }
+
+    /** The members that a pod knows nothing of, because it has lost its data, but that still have it in their own. */
+    private List<Installed> formerPeers(List<Installed> found, Function<Stream<String>, List<NodeSpec>> untried)
+            throws InterruptedException {
+        FoundMember only = found.getFirst().member();
+        if (found.size() > 1 || !only.isPod() || !missing(found).isEmpty()) {
+            return List.of();
+        }
+        PodInspector pod = new PodInspector(hosts.apply(found.getFirst().reached()));
+        List<Installed> peers = inspect(
+                        untried.apply(pod.callers(only).stream()),
+                        Optional.empty(),
+                        Collections.synchronizedMap(new TreeMap<>()))
+                .stream()
+                .filter(other -> listed(other.data().stream())
+                        .flatMap(List::stream)
+                        .anyMatch(member -> member.name().equals(only.member().name())))
+                .toList();
+        if (peers.isEmpty()) {
+            pod.requireNoLeaderElsewhere();
+        }
+        return peers;
+    }
+
+    private Adoption adoption(
+            String name, List<Installed> found, SshSpec login, Map<String, OperatorException> failures)
+            throws InterruptedException {
+        Map<String, Installed> byName = new TreeMap<>();
+        found.forEach(each -> byName.putIfAbsent(each.member().member().name(), each));
+        List<FoundMember> members =
+                byName.values().stream().map(Installed::member).toList();
+        List<Host> inspected =
+                byName.values().stream().map(Installed::reached).map(hosts).toList();
+        EtcdVersion oldest = found.stream()
+                .map(Installed::version)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        Adoption adoption =
+                new RoundTrip(members, inspected).check(Adoption.of(name, members, oldest, ssh.overlaidBy(login)));
+        List<NodeSpec> all = Stream.concat(adoption.spec().members().stream(), missing(found).stream())
+                .map(member -> member.ssh().equals(login) ? member.withSsh(SshSpec.UNSET) : member)
+                .sorted(Comparator.comparing(NodeSpec::name))
+                .toList();
+        List<String> remarks = new ArrayList<>(adoption.remarks());
+        failures.forEach((address, failure) ->
+                remarks.add(address + " could not be inspected and is assumed to be like the other hosts: "
+                        + failure.failure().what()));
+        return new Adoption(adoption.spec().withMembers(all), remarks, all.size() == members.size());
+    }
+
+    private List<Installed> inspect(
+            List<NodeSpec> nodes, Optional<String> preferred, Map<String, OperatorException> failures)
+            throws InterruptedException {
+        List<Optional<Installed>> found = new ParallelWork(AT_ONCE).all(nodes, node -> {
+            try {
+                return Optional.of(inspect(node, preferred));
+            } catch (OperatorException e) {
+                failures.put(node.address(), e);
+                return Optional.empty();
+            }
+        });
+        return found.stream().flatMap(Optional::stream).toList();
+    }
+
+    private Installed inspect(NodeSpec node, Optional<String> preferred) throws InterruptedException {
+        Host host = hosts.apply(node);
+        Optional<String> chosen =
+                unit.isEmpty() && preferred.isPresent() && MemberInspector.isEnabled(host, preferred.get())
+                        ? preferred
+                        : unit;
+        EtcdVersion version = MemberInspector.version(host, chosen);
+        FoundMember found = new MemberInspector(host, version).at(node, chosen);
+        NodeSpec named = NodeSpec.of(found.setting(Setting.NAME).orElse("default"), node.address())
+                .withSsh(node.ssh());
+        FoundMember member = found.as(named).placed();
+        return new Installed(node, member, version, data(host, member));
+    }
+
+    private static Optional<DataDirectory> data(Host host, FoundMember member) throws InterruptedException {
+        Path directory = member.dataDirectory();
+        return DataDirectories.on(host)
+                .read(directory, member.path(Setting.WAL_DIR).orElse(directory.resolve("member/wal")));
+    }
+
+    /** The members of the cluster whose hosts have not been inspected. */
+    private static List<NodeSpec> missing(List<Installed> found) {
+        boolean pods = found.getFirst().member().isPod();
+        // A pod that is alone may have begun again without its data.
+        List<Member> listed = listed(found.stream().flatMap(each -> each.data().stream()))
+                .filter(members -> !pods || members.size() > 1 || found.size() == 1)
+                .findFirst()
+                .orElse(List.of());
+        Set<String> names = found.stream()
+                .map(each -> each.member().member().name())
+                .collect(Collectors.toCollection(HashSet::new));
+        return Adopter.nodes(listed.isEmpty() ? configured(found) : listed, Map.of()).stream()
+                .filter(node -> names.add(node.name()))
+                .toList();
+    }
+
+    /** The member lists in {@code data}, that of the most complete first. */
+    private static Stream<List<Member>> listed(Stream<DataDirectory> data) {
+        return data.sorted(DataDirectory.BEST_FIRST)
+                .flatMap(each -> each.database().stream())
+                .map(database -> database.cluster().members().stream()
+                        .filter(Member::started)
+                        .toList());
+    }
+
+    /** The members in {@code initial-cluster}, which may be out of date. A pod has only those that joined before it. */
+    private static List<Member> configured(List<Installed> found) {
+        return found.stream()
+                .map(Installed::member)
+                .limit(found.getFirst().member().isPod() ? found.size() : 1)
+                .flatMap(member -> member.list(Setting.INITIAL_CLUSTER).stream())
+                .map(entry -> entry.split("=", 2))
+                .filter(parts -> parts.length == 2)
+                .map(parts -> new Member(0, parts[0], List.of(parts[1]), List.of(), false))
+                .toList();
+    }
+}

@@ -1,0 +1,66 @@
+package dev.quorate.adoption;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/**
+ * Finds the local copies of certificates that a member's configuration names by their paths on its host. They are next to
+ * that configuration, in a directory of the member, or in one for all members.
+ *
+ * @param look the files that were found
+ * @param file the member's file
+ * @param name the member's name
+ * @param others the names of the members it knows
+ */
+record LocalCertificates(LocalMemberFiles look, Path file, String name, Set<String> others) {
+
+    /** @param onHost the path in the configuration */
+    Optional<Path> of(Path onHost) {
+        Path beside = file.resolveSibling(String.valueOf(onHost.getFileName()));
+        if (Files.isRegularFile(beside)) {
+            return Optional.of(beside);
+        }
+        return look.certificates().stream()
+                .filter(place -> place.getFileName().equals(onHost.getFileName()))
+                .filter(place -> !isOfAnother(place))
+                .max(Comparator.comparing((Path place) -> below(place).anyMatch(name::equals))
+                        .thenComparingInt(this::shared)
+                        .thenComparing(place -> folder(place).equals(folder(onHost))));
+    }
+
+    private boolean isOfAnother(Path place) {
+        boolean besideAnother = Stream.concat(look.configurations().keySet().stream(), look.units().keySet().stream())
+                .map(Path::getParent)
+                .anyMatch(folder -> place.startsWith(folder) && !file.startsWith(folder));
+        return besideAnother || below(place).anyMatch(folder -> !folder.equals(name) && others.contains(folder));
+    }
+
+    /** The directories above {@code place}, without those it shares with the member's file. */
+    private Stream<String> below(Path place) {
+        Path rest = place.getRoot() == null ? place : place.getRoot().relativize(place);
+        return StreamSupport.stream(rest.spliterator(), false)
+                .limit(rest.getNameCount() - 1)
+                .skip(shared(place))
+                .map(Path::toString);
+    }
+
+    /** How many of its first directories {@code place} shares with the member's file. */
+    private int shared(Path place) {
+        int most = Math.min(place.getNameCount(), file.getNameCount()) - 1;
+        int shared = 0;
+        while (shared < most && place.getName(shared).equals(file.getName(shared))) {
+            shared++;
+        }
+        return shared;
+    }
+
+    private static String folder(Path path) {
+        Path parent = path.getParent();
+        return parent == null ? "" : String.valueOf(parent.getFileName());
+    }
+}

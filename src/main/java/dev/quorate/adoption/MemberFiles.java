@@ -1,0 +1,130 @@
+package dev.quorate.adoption;
+
+import dev.quorate.adapter.etcd.Advisories;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.nodeconfig.FoundSettings;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.EtcdSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.SshSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Creates a cluster file from local files that were written for hosts: a unit, a file with variables or a file with options
+ * for each member, or one unit for all of them.
+ *
+ * @param source one such file, or a directory with them; only a name if {@code text} is present
+ */
+public record MemberFiles(Path source, Optional<String> text) {
+
+    public MemberFiles(Path source) {
+        this(source.toAbsolutePath(), Optional.empty());
+    }
+
+    /** Whether {@code text} is the content of such a file. */
+    public static boolean isOne(String text) {
+        return LocalMemberFiles.isMemberFile(text);
+    }
+
+    /** @param wanted the etcd version to run; if empty, the recommended version that fits the options of the files best */
+    public Adoption adopt(String name, Optional<EtcdVersion> wanted, SshSpec ssh) {
+        LocalMemberFiles look =
+                text.map(each -> LocalMemberFiles.of(source, each)).orElseGet(() -> LocalMemberFiles.at(source));
+        EtcdVersion version = wanted.orElseGet(() -> fitting(look));
+        new ContainedRefusal(look, version).check();
+        Map<String, FoundMember> found = new LinkedHashMap<>();
+        for (WrittenMember written : WrittenMember.all(look, root(), version)) {
+            FoundMember member = written.found();
+            FoundMember twin = found.putIfAbsent(member.member().name(), member);
+            if (twin != null) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "%s configures the member %s a second time"
+                                .formatted(written.file(), member.member().name()),
+                        "specify a directory that contains the files of one cluster, with each member only once");
+            }
+        }
+        if (found.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "no file in " + source + " configures a member"
+                            + WrittenMember.firstFault(look, root(), version)
+                                    .map(fault -> ": " + fault)
+                                    .orElse(""),
+                    "provide a unit that starts etcd, a file with ETCD_ variables, or a YAML file with etcd options");
+        }
+        return adopt(
+                List.copyOf(found.values()), Adoption.ofTemplates(name, List.copyOf(found.values()), version, ssh));
+    }
+
+    /**
+     * The recommended version that has the fewest problems with the files. They do not name a version, but some options exist
+     * only in some versions.
+     */
+    private EtcdVersion fitting(LocalMemberFiles look) {
+        return Advisories.known().recommended().stream()
+                .min(Comparator.comparingInt(version -> faults(look, version)))
+                .orElseThrow();
+    }
+
+    private int faults(LocalMemberFiles look, EtcdVersion version) {
+        return WrittenMember.all(look, root(), version).stream()
+                .mapToInt(member -> member.settings().faults().size())
+                .sum();
+    }
+
+    private Path root() {
+        Path parent = source.getParent();
+        return Files.isDirectory(source) || parent == null ? source : parent;
+    }
+
+    private Adoption adopt(List<FoundMember> found, Adoption adoption) {
+        ClusterSpec spec = adoption.spec();
+        List<NodeSpec> members = new ArrayList<>(spec.members());
+        List<NodeSpec> others = others(found);
+        members.addAll(others);
+        EtcdSpec etcd = EtcdSpec.DEFAULT;
+        Adoption all = new Adoption(
+                spec.withMembers(members)
+                        .withEtcd(new EtcdSpec(
+                                spec.etcd().version(),
+                                etcd.source(),
+                                spec.etcd().directory(),
+                                etcd.owner(),
+                                etcd.mode(),
+                                etcd.programs())),
+                adoption.remarks(),
+                others.isEmpty());
+        for (NodeSpec other : others) {
+            all = all.and(
+                    other.name()
+                            + ": no file configures this member, so its settings were taken from the files of the other members");
+        }
+        List<String> unknown = new FoundCertificates(found).unknown();
+        return unknown.size() == found.size()
+                ? all.and("no certificates were found next to the files, so the default certificate settings are used")
+                : all;
+    }
+
+    /** The members that only the settings of other members name. */
+    private static List<NodeSpec> others(List<FoundMember> found) {
+        Map<String, NodeSpec> others = new LinkedHashMap<>();
+        for (FoundMember member : found) {
+            FoundSettings settings = member.found();
+            WrittenMember.entries(settings)
+                    .forEach((name, url) -> FoundUrl.parse(url)
+                            .ifPresent(parsed -> others.putIfAbsent(name, NodeSpec.of(name, parsed.host()))));
+        }
+        found.forEach(member -> others.remove(member.member().name()));
+        return List.copyOf(others.values());
+    }
+}

@@ -1,0 +1,53 @@
+package dev.quorate.backup.agent;
+
+import dev.quorate.base.time.DurationText;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+
+/** The clock of a backup agent. It never goes back within a series, because a restore finds changes by their times. */
+public final class AgentClock extends Clock {
+    /** After a smaller step, this clock waits until the system's has caught up. */
+    private static final Duration TOLERANCE = Duration.ofSeconds(1);
+
+    private final Clock system;
+    private Instant latest = Instant.EPOCH;
+
+    public AgentClock(Clock system) {
+        this.system = system;
+    }
+
+    /** @param last the latest time that the series has recorded */
+    synchronized void continueFrom(Instant last) {
+        latest = last;
+    }
+
+    @Override
+    public synchronized Instant instant() {
+        Instant now = system.instant();
+        latest = now.isAfter(latest) ? now : latest;
+        return latest;
+    }
+
+    /** The reason to begin a new series, if the system's clock is behind a time that this series has. */
+    synchronized Optional<GapException> setBack() {
+        Duration behind = Duration.between(system.instant(), latest);
+        if (behind.compareTo(TOLERANCE) <= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new GapException("the clock of the backup agent was set back by " + DurationText.rough(behind)));
+    }
+
+    @Override
+    public ZoneId getZone() {
+        return system.getZone();
+    }
+
+    @Override
+    public Clock withZone(ZoneId zone) {
+        return new AgentClock(system.withZone(zone));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.quorate.backup.agent;
+
+import dev.quorate.backup.destination.SeriesEnd;
+import dev.quorate.backup.destination.WriteIntervals;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.LockFile;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.session.StateDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Keeps a second backup agent out of a destination. A directory is locked. A bucket cannot be, so there a backup agent of another machine is
+ * known by its recent writes.
+ *
+ * @param follower see {@link ChangeHeader#follower}
+ */
+record DestinationLock(DestinationWriter target, LockFile lock, String follower) implements AutoCloseable {
+
+    private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+
+    /** @throws OperatorException if another backup agent has the lock */
+    static DestinationLock take(DestinationWriter target, StateDirectory home) {
+        Path file = target.lock();
+        try {
+            String follower = Files.readString(HOST_NAME).strip() + ":" + home.directory();
+            LockFile lock = LockFile.tryTake(file)
+                    .orElseThrow(() -> taken(target, "another backup agent", "stop that agent first"));
+            return new DestinationLock(target, lock, follower);
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(file, e);
+        }
+    }
+
+    void requireNoOtherFollower(SeriesEnd end, Instant now) {
+        Duration silence = WriteIntervals.in(target.place()).silence();
+        boolean running =
+                !end.stopped() && end.position().complete().plus(silence).isAfter(now);
+        if (target instanceof BucketTarget
+                && running
+                && !end.header().follower().equals(follower)) {
+            throw taken(
+                    target,
+                    "the backup agent on " + end.header().follower(),
+                    "stop that agent first; if it was killed, wait for " + DurationText.text(silence));
+        }
+    }
+
+    private static OperatorException taken(DestinationWriter target, String who, String hint) {
+        return OperatorException.of(
+                ExitCode.ERROR, who + " is writing to " + target.place(), "choose another destination, or " + hint);
+    }
+
+    @Override
+    public void close() {
+        try {
+            lock.close();
+        } catch (IOException e) {
+            throw new OperatorException(
+                    Failure.of(ExitCode.IO, "cannot unlock " + target.place() + ": " + e.getMessage()), e);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package dev.quorate.backup.destination;
+
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.SnapshotStorage;
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.format.snapshot.Packing;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.StateDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Finds and opens the destinations of continuous backups. */
+public record ContinuousBackups(StateDirectory home, Sessions sessions, SnapshotLocations locations) {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    /**
+     * How far each known backup of the cluster in use is.
+     *
+     * @param clusterId that the cluster reports; 0 if unknown
+     */
+    public List<BackupProgress> progress(long clusterId, Clock clock) throws InterruptedException {
+        return progress(known().all(), clusterId, clock);
+    }
+
+    /** How far the backup in each of {@code places} is, whichever cluster it is from. */
+    public List<BackupProgress> progress(List<String> places, Clock clock) throws InterruptedException {
+        return progress(places, 0, clock);
+    }
+
+    /** How far the backup in each of {@code places} is. See {@link #progress(long, Clock)}. */
+    public List<BackupProgress> progress(List<String> places, long clusterId, Clock clock) throws InterruptedException {
+        List<BackupProgress> progress = new ArrayList<>();
+        for (String place : places) {
+            progress.add(BackupProgress.of(this, place, clusterId, clock));
+        }
+        return progress;
+    }
+
+    /**
+     * Reads a destination for a command that has other things to report too.
+     *
+     * @throws OperatorException if it cannot be read, or not soon
+     */
+    public <T> T quickly(String word, ParallelWork.Work<BackupDestination, T> reading) throws InterruptedException {
+        SnapshotStorage storage = locations.directory(word);
+        FutureTask<T> task = new FutureTask<>(() -> {
+            try (BackupDestination place = new BackupDestination(storage, home)) {
+                return reading.on(place);
+            }
+        });
+        Daemons.start("read backup", task);
+        try {
+            return task.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
+        } catch (TimeoutException e) {
+            throw new OperatorException(
+                    Failure.of(ExitCode.IO, "no response within " + DurationText.text(PATIENCE)), e);
+        } finally {
+            task.cancel(true);
+        }
+    }
+
+    /** The destinations of the cluster in use, as an operator types them. */
+    public KnownDestinations known() {
+        return KnownDestinations.of(home, sessions.current());
+    }
+
+    /** Whether {@code word} names a directory, here or elsewhere, and not a snapshot file. */
+    public boolean isPlace(String word) {
+        Path path = Path.of(locations.folder().resolved(word));
+        if (Files.exists(path)) {
+            return Files.isDirectory(path)
+                    && !Series.among(new LocalStorage(path).names()).isEmpty();
+        }
+        return word.matches("rclone:.*|[^/:]+:(\\d+:)?(/.*)?") && !word.endsWith(".db") && !Packing.isSuggestedBy(word);
+    }
+
+    /** @throws OperatorException if it cannot be read */
+    public BackupDestination open(String word) throws InterruptedException {
+        return new BackupDestination(locations.directory(word), home);
+    }
+}

@@ -1,0 +1,171 @@
+package dev.quorate.backup.destination;
+
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.SnapshotStorage;
+import dev.quorate.backup.snapshot.WorkDirectory;
+import dev.quorate.base.concurrent.Lazy;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.changes.ChangeBatch;
+import dev.quorate.format.changes.ChangeFileReader;
+import dev.quorate.format.changes.ChangeFileSummary;
+import dev.quorate.format.snapshot.Packing;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.format.snapshot.SnapshotUnpacker;
+import dev.quorate.session.StateDirectory;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Reads the files of a destination. Those that are not on this machine are fetched once, and deleted when this is closed. */
+public final class DestinationFiles implements AutoCloseable {
+
+    private final SnapshotStorage storage;
+    private final Lazy<WorkDirectory> work;
+    private final Map<StoredChangeFile, Path> folders = new HashMap<>();
+
+    public DestinationFiles(SnapshotStorage storage, StateDirectory home) {
+        this.storage = storage;
+        this.work = new Lazy<>(() -> WorkDirectory.in(home));
+    }
+
+    SnapshotStorage storage() {
+        return storage;
+    }
+
+    /** A private directory that is deleted with the copies. */
+    Path work() {
+        return work.get().path();
+    }
+
+    /** Fetches several at once, which is much faster than one by one. */
+    void fetch(List<StoredChangeFile> files) throws InterruptedException {
+        List<StoredChangeFile> wanted =
+                files.stream().filter(file -> !folders.containsKey(file)).toList();
+        if (!wanted.isEmpty()) {
+            Path folder = fetchAll(
+                    wanted.stream().flatMap(file -> file.parts().stream()).toList());
+            wanted.forEach(file -> folders.put(file, folder));
+        }
+    }
+
+    private Path fetchAll(List<String> names) throws InterruptedException {
+        return storage instanceof LocalStorage local ? local.directory() : storage.fetchAll(names, work());
+    }
+
+    /** @param batches receives those before any damage; without it, only the checksums are checked */
+    ChangeFileSummary read(StoredChangeFile file, Optional<Consumer<ChangeBatch>> batches) throws InterruptedException {
+        fetch(List.of(file));
+        return readFetched(file, batches);
+    }
+
+    /** Like {@link #read}, for a file that has been fetched. */
+    ChangeFileSummary readFetched(StoredChangeFile file, Optional<Consumer<ChangeBatch>> batches) {
+        Path folder = Objects.requireNonNull(folders.get(file));
+        Path whole = folder.resolve(file.name().text());
+        return SnapshotFaults.reading(whole, () -> {
+            if (Files.exists(whole) && Files.size(whole) >= endOfPieces(file, folder)) {
+                return ChangeFileReader.read(whole, file.name().text(), batches);
+            }
+            return file.pieces().isEmpty()
+                    ? ChangeFileSummary.unreadable("is missing")
+                    : readPieces(file, folder, batches);
+        });
+    }
+
+    /** If the whole file is shorter than this, its upload was interrupted. */
+    private static long endOfPieces(StoredChangeFile file, Path folder) {
+        return file.pieces().stream()
+                .mapToLong(offset -> offset
+                        + folder.resolve(file.name().piece(offset)).toFile().length())
+                .max()
+                .orElse(0);
+    }
+
+    private ChangeFileSummary readPieces(StoredChangeFile file, Path folder, Optional<Consumer<ChangeBatch>> batches)
+            throws IOException {
+        Path joined = work().resolve("joined");
+        long size = 0;
+        Files.deleteIfExists(joined);
+        try (OutputStream out = Channels.newOutputStream(PrivateFiles.open(joined))) {
+            for (long offset : file.pieces()) {
+                Path piece = folder.resolve(file.name().piece(offset));
+                if (offset == size && Files.exists(piece)) {
+                    size += Files.copy(piece, out);
+                }
+            }
+        }
+        ChangeFileSummary read = ChangeFileReader.read(joined, file.name().text(), batches);
+        if (size >= file.pieces().getLast() || read.damage().isPresent()) {
+            return read;
+        }
+        return new ChangeFileSummary(
+                read.header(),
+                read.position(),
+                read.end(),
+                Optional.of("is incomplete: part " + file.name().piece(size) + " is missing"));
+    }
+
+    /**
+     * Fetches a snapshot, and checks its SHA-256 and its revision. A compressed one is unpacked, whatever its size, and replaces the one that was unpacked before.
+     *
+     * @throws DamagedException with a whole sentence that names it
+     */
+    SnapshotFile verified(SnapshotName name) throws InterruptedException, DamagedException {
+        SnapshotFile file = new SnapshotFile(fetchAll(List.of(name.text())).resolve(name.text()));
+        String location = storage.location(name.text());
+        if (!Files.exists(file.path())) {
+            throw new DamagedException(location + " is missing");
+        }
+        try {
+            SnapshotFile plain = unpacked(file);
+            plain.checkedDigest();
+            long revision = plain.currentRevision();
+            if (revision != name.revision()) {
+                throw new DamagedException(location + " unexpectedly contains revision " + revision);
+            }
+            return plain;
+        } catch (OperatorException e) {
+            throw new DamagedException(e.failure().what().replace(file.path().toString(), location));
+        }
+    }
+
+    private SnapshotFile unpacked(SnapshotFile file) {
+        Optional<Packing> format = Packing.of(file);
+        if (format.isEmpty()) {
+            return file;
+        }
+        Path target = work().resolve("unpacked.db");
+        SnapshotFaults.reading(target, () -> Files.deleteIfExists(target));
+        return SnapshotUnpacker.unpack(file, format.get(), target, Long.MAX_VALUE);
+    }
+
+    /** Deletes the copies, to make room for others. */
+    void discardCopies() {
+        folders.clear();
+        work.ifMade(directory -> SnapshotFaults.reading(directory.path(), () -> {
+            try (Stream<Path> copies = Files.list(directory.path())) {
+                for (Path copy : copies.toList()) {
+                    Files.delete(copy);
+                }
+            }
+            return directory;
+        }));
+    }
+
+    @Override
+    public void close() {
+        work.ifMade(WorkDirectory::close);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.quorate.backup.history;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.base.time.PointInTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The revision of a cluster at {@code time}, as far as sightings tell it.
+ *
+ * @param last the last sighting by then
+ * @param highest the revision was at most this one
+ */
+record RevisionEstimate(Instant time, RevisionBounds last, long highest) {
+
+    /** A snapshot gets its time when it is complete, so it can seem to be later than higher revisions. */
+    private static final Duration LONGEST_SAVE = Duration.ofMinutes(10);
+
+    /**
+     * @param present the last sighting of the cluster whose history is read
+     * @throws OperatorException if no sighting is early enough, or if the cluster has lost the revision since
+     */
+    static RevisionEstimate of(Instant time, List<RevisionBounds> sightings, RevisionBounds present) {
+        RevisionBounds last = sightings.stream()
+                .filter(seen -> !seen.from().isAfter(time))
+                .max(Comparator.comparing(RevisionBounds::from).thenComparingLong(RevisionBounds::revision))
+                .orElseThrow(() -> unknown(time, sightings));
+        Instant clearlyLater = last.from().plus(LONGEST_SAVE);
+        if (present.revision() < last.revision()
+                || sightings.stream()
+                        .anyMatch(seen -> seen.until().isAfter(clearlyLater) && seen.revision() < last.revision())) {
+            throw OperatorException.of(
+                    ExitCode.MISSING,
+                    "the cluster had revision %d at %s, but has lost that revision since then"
+                            .formatted(last.revision(), PointInTime.text(last.from())),
+                    "read the keys from a snapshot; run 'snapshot list' to see the snapshots");
+        }
+        long highest = sightings.stream()
+                .filter(seen -> !seen.until().isBefore(time))
+                .mapToLong(RevisionBounds::highest)
+                .reduce(present.revision(), Math::min);
+        return new RevisionEstimate(time, last, Math.max(highest, last.revision()));
+    }
+
+    private static OperatorException unknown(Instant time, List<RevisionBounds> sightings) {
+        String known = sightings.stream()
+                .min(Comparator.comparing(RevisionBounds::from))
+                .map(first -> "the earliest revision that this machine has seen is %d, at %s"
+                        .formatted(
+                                first.revision(), PointInTime.text(first.from().plusMillis(999))))
+                .orElse("this machine has not seen an earlier revision of this cluster");
+        return OperatorException.of(
+                ExitCode.MISSING,
+                "cannot determine the revision at %s: etcd does not record times, and %s"
+                        .formatted(PointInTime.text(time), known),
+                "use --rev instead; 'kv history' lists revisions, and 'snapshot follow' records the times"
+                        + " of future revisions");
+    }
+
+    long revision() {
+        return last.revision();
+    }
+
+    /** For the operator: which revision is used, and how exact that is. */
+    String text() {
+        String used = "%s: revision %d".formatted(PointInTime.text(time), revision());
+        if (highest == revision()) {
+            return used + " (exact)";
+        }
+        String doubtful = highest == revision() + 1
+                ? "Revision %d may also be from before that time, but is".formatted(highest)
+                : "Revisions %d to %d may also be from before that time, but are".formatted(revision() + 1, highest);
+        return "%s, which this machine saw %s earlier. %s not included"
+                .formatted(used, DurationText.rough(Duration.between(last.from(), time)), doubtful);
+    }
+}

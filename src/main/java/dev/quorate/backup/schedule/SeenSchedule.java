@@ -1,0 +1,78 @@
+package dev.quorate.backup.schedule;
+
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.hosts.HostReply;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The snapshot schedule of a cluster as this machine last saw it on the hosts. It is recorded so that {@code status} needs no SSH.
+ *
+ * @param checked when the hosts were asked
+ * @param age of the newest scheduled snapshot at that time; empty if there was none
+ * @param result {@code ok}, or the first problem with the name of its member
+ */
+public record SeenSchedule(Instant checked, Optional<Duration> age, String result) {
+    private static final Pattern TEXT = Pattern.compile("(\\d{1,12}) (\\d{1,12})? (\\P{Cc}+)\n");
+
+    /** Empty if none is recorded, or if the record cannot be read. */
+    public static Optional<SeenSchedule> of(ClusterDirectory home) {
+        try {
+            return Optional.of(TEXT.matcher(Files.readString(home.schedule())))
+                    .filter(Matcher::matches)
+                    .map(found -> new SeenSchedule(
+                            Instant.ofEpochSecond(Long.parseLong(found.group(1))),
+                            Optional.ofNullable(found.group(2))
+                                    .map(Long::valueOf)
+                                    .map(Duration::ofSeconds),
+                            found.group(3)));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Records what {@code hosts} have answered. The last record stays if only hosts that did not answer may have a schedule. */
+    public static void keep(ClusterDirectory home, List<HostReply<Optional<ScheduleStatus>>> hosts, Instant now) {
+        List<ScheduleStatus> schedules = hosts.stream()
+                .flatMap(host -> host.value().stream())
+                .flatMap(Optional::stream)
+                .toList();
+        Optional<Duration> age =
+                schedules.stream().flatMap(schedule -> schedule.age().stream()).min(Duration::compareTo);
+        try {
+            if (!schedules.isEmpty()) {
+                AtomicFile.write(home.schedule(), new SeenSchedule(now, age, result(hosts, schedules)).text());
+            } else if (hosts.stream().allMatch(host -> host.value().isPresent())) {
+                Files.deleteIfExists(home.schedule());
+            }
+        } catch (IOException _) {
+            return; // the operator's command does not depend on the record
+        }
+    }
+
+    private static String result(List<HostReply<Optional<ScheduleStatus>>> hosts, List<ScheduleStatus> schedules) {
+        return hosts.stream()
+                .flatMap(host -> host
+                        .value()
+                        .map(own ->
+                                ScheduleStatus.problemOf(own, schedules.stream().map(Optional::of)))
+                        .orElse(Optional.of("the host could not be checked"))
+                        .map(problem -> host.member() + ": " + problem)
+                        .stream())
+                .findFirst()
+                .orElse("ok");
+    }
+
+    private String text() {
+        return checked.getEpochSecond() + " "
+                + age.map(old -> Long.toString(Math.max(0, old.toSeconds()))).orElse("") + " "
+                + result.replaceAll("\\p{Cc}", " ") + "\n";
+    }
+}

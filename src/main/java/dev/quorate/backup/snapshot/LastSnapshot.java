@@ -1,0 +1,32 @@
+package dev.quorate.backup.snapshot;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The newest snapshot of a cluster that is kept on this machine.
+ *
+ * @param revision of its newest key
+ * @param point the words that choose it for {@code recover restore}, if it is a point of a continuous backup or a scheduled snapshot
+ * @param skipped newer snapshots that cannot be used
+ */
+public record LastSnapshot(Path file, Instant saved, long revision, Optional<String> point, List<Path> skipped) {
+
+    public LastSnapshot {
+        skipped = List.copyOf(skipped);
+    }
+
+    public LastSnapshot(Path file, Instant saved, long revision, Optional<String> point) {
+        this(file, saved, revision, point, List.of());
+    }
+
+    public LastSnapshot(Path file, Instant saved, long revision) {
+        this(file, saved, revision, Optional.empty());
+    }
+
+    public LastSnapshot skipping(List<Path> newer) {
+        return new LastSnapshot(file, saved, revision, point, newer);
+    }
+}

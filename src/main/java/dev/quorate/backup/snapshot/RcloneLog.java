@@ -1,0 +1,43 @@
+package dev.quorate.backup.snapshot;
+
+import dev.quorate.base.failure.Excerpt;
+import java.util.regex.Pattern;
+
+/** Reads why rclone failed. It logs a failure several times, each time over several lines and with the IDs of the request. */
+final class RcloneLog {
+
+    private static final Pattern ENTRY_START =
+            Pattern.compile("^\\d{4}/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d\\S* (?:[A-Z]+ ?: )?", Pattern.MULTILINE);
+    private static final Pattern OPERATION = Pattern.compile(
+            "^Failed to (?:create file system for \"[^\"]*\"|\\w+(?: with \\d+ errors: last error was)?): ");
+    private static final Pattern REQUEST_ID = Pattern.compile("(?i), (?:request|host) ?id: [^\\s,]*");
+    private static final Pattern ONLY_COUNTS = Pattern.compile("failed to delete \\d+ files$");
+
+    private static final Pattern UNDECRYPTABLE =
+            Pattern.compile("\\S{22,}: Skipping undecryptable (?:file|dir) name: (?i:bad PKCS#7)");
+
+    /** A cause may quote the whole answer of a server. */
+    private static final int LONGEST_CAUSE = 500;
+
+    private RcloneLog() {}
+
+    /** The last cause in {@code log}, on one line; empty if it names none. */
+    static String cause(String log) {
+        return ENTRY_START
+                .splitAsStream(log)
+                .map(entry -> REQUEST_ID
+                        .matcher(entry)
+                        .replaceAll("")
+                        .replaceAll("\\s+", " ")
+                        .strip())
+                .filter(entry -> !entry.isEmpty() && !ONLY_COUNTS.matcher(entry).find())
+                .reduce((_, later) -> later)
+                .map(entry -> Excerpt.within(OPERATION.matcher(entry).replaceFirst(""), LONGEST_CAUSE))
+                .orElse("");
+    }
+
+    /** The number of names in a debug log that have the form of encrypted names, but that crypt could not decrypt. */
+    static long undecryptableNames(String log) {
+        return UNDECRYPTABLE.matcher(log).results().count();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.quorate.backup.snapshot;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Which snapshots to keep: the newest ones of each cluster, and all that are younger than {@code age}. One with a higher
+ * revision than the newest stays too: the cluster has lost data since, and it may be the last copy.
+ *
+ * @param newest how many to keep of each cluster, at least 1
+ */
+public record Retention(int newest, Duration age) {
+
+    /** The snapshots to delete. A file without a manifest is kept, because {@code snapshot save} may not have written it. */
+    public List<StoredSnapshot> expired(List<StoredSnapshot> newestFirst, Instant now) {
+        Map<List<String>, Long> revisions = new HashMap<>();
+        Map<List<String>, Integer> kept = new HashMap<>();
+        List<StoredSnapshot> expired = new ArrayList<>();
+        for (StoredSnapshot snapshot : newestFirst) {
+            if (snapshot.manifest().isEmpty()) {
+                continue;
+            }
+            boolean young = snapshot.saved().isAfter(now.minus(age));
+            boolean ahead =
+                    snapshot.revision() > revisions.computeIfAbsent(snapshot.origin(), _ -> snapshot.revision());
+            if (kept.merge(snapshot.origin(), 1, Integer::sum) > newest && !young && !ahead) {
+                expired.add(snapshot);
+            }
+        }
+        return expired;
+    }
+}

@@ -1,0 +1,111 @@
+package dev.quorate.backup.snapshot;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.StateDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The directory with the snapshots of the cluster in use. Commands accept the file name alone for a snapshot in it. */
+public final class SnapshotDirectory {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final StateDirectory home;
+    private final Sessions sessions;
+    private final Clock clock;
+
+    public SnapshotDirectory(StateDirectory home, Sessions sessions, Clock clock) {
+        this.home = home;
+        this.sessions = sessions;
+        this.clock = clock;
+    }
+
+    public static Path manifest(Path file) {
+        return file.resolveSibling(file.getFileName() + ".json");
+    }
+
+    /** Empty if no context is in use. */
+    public Optional<Path> directory() {
+        return sessions.current().cluster().map(name -> home.cluster(name).resolve("snapshots"));
+    }
+
+    /** The snapshot that {@code word} names, which must exist. */
+    public OpenedSnapshot open(String word) {
+        return OpenedSnapshot.of(SnapshotFile.existing(resolved(word)), home);
+    }
+
+    /** Returns what {@code reading} finds in the snapshot that {@code word} names. */
+    public <T> T read(String word, Function<SnapshotFile, T> reading) {
+        try (OpenedSnapshot snapshot = open(word)) {
+            return reading.apply(snapshot.file());
+        }
+    }
+
+    /** Resolves {@code word}: an existing file, else a snapshot in this directory. */
+    public String resolved(String word) {
+        return directory()
+                .filter(folder -> !word.contains("/") && !Files.exists(Path.of(word)))
+                .map(folder -> folder.resolve(word))
+                .filter(Files::isRegularFile)
+                .map(Path::toString)
+                .orElse(word);
+    }
+
+    /** The file to save to: {@code word}, else a new file in this directory, named after the current time. */
+    public Path target(Optional<String> word) {
+        if (word.isPresent()) {
+            return Path.of(word.get());
+        }
+        if (directory().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "snapshot save requires the argument <file>, the file to save the snapshot to",
+                    "specify a file, or save a context so that the file can be omitted: connect ENDPOINTS --save NAME");
+        }
+        return created().resolve(TIME.format(clock.instant()) + ".db");
+    }
+
+    /** This directory, which is created if it is missing. */
+    public Path created() {
+        Path folder = directory()
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS, "no context is in use, so you must specify a snapshot directory"));
+        try {
+            PrivateFiles.createFolder(folder);
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(folder, e);
+        }
+        return folder;
+    }
+
+    /** The file names in this directory, for completion; empty if it cannot be read. */
+    public List<String> names() {
+        return kept().stream().map(StoredSnapshot::name).toList();
+    }
+
+    /** The snapshots in this directory, the newest first; empty if it cannot be read. */
+    public List<StoredSnapshot> kept() {
+        try {
+            return directory().stream()
+                    .flatMap(folder -> new LocalStorage(folder).snapshots().stream())
+                    .sorted(StoredSnapshot.NEWEST_FIRST)
+                    .toList();
+        } catch (OperatorException e) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package dev.quorate.backup.snapshot;
+
+import dev.quorate.format.snapshot.Packing;
+import dev.quorate.format.snapshot.TrailingDigest;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A snapshot in a directory.
+ *
+ * @param file its path in its {@link SnapshotStorage}
+ * @param saved when it was saved; without a manifest, when the file was last modified
+ * @param size in bytes
+ * @param manifest empty if there is none, or if it belongs to another file
+ */
+public record StoredSnapshot(Path file, Instant saved, long size, Optional<SnapshotManifest> manifest) {
+
+    private static final Pattern CHANGES = Pattern.compile(".*Z\\.changes(\\.\\d+)?");
+
+    public static final Comparator<StoredSnapshot> NEWEST_FIRST =
+            Comparator.comparing(StoredSnapshot::saved).reversed().thenComparing(StoredSnapshot::name);
+
+    /** Names that etcd, k3s, RKE2 and their users give to snapshots. */
+    private static final Pattern USUAL_NAME = Pattern.compile("(?i)\\.db\\.|snap|etcd|on-demand");
+
+    /** Whether a file may be a snapshot, by its length or its name. A change file of a continuous backup may have that length by chance. */
+    static boolean mayBeSnapshot(String name, long size) {
+        return Packing.isSuggestedBy(name)
+                || (TrailingDigest.within(size) && !CHANGES.matcher(name).matches());
+    }
+
+    /** Whether it is listed. Without a manifest, only its name distinguishes a compressed snapshot from other archives. */
+    boolean isListed() {
+        return TrailingDigest.within(size)
+                || manifest.isPresent()
+                || USUAL_NAME.matcher(name()).find();
+    }
+
+    /** A file on this machine. */
+    public static StoredSnapshot of(Path file) throws IOException {
+        return of(file, Files.getLastModifiedTime(file).toInstant(), Files.size(file), manifest(file));
+    }
+
+    public static StoredSnapshot of(Path file, Instant modified, long size, Optional<SnapshotManifest> manifest) {
+        return new StoredSnapshot(file, manifest.map(SnapshotManifest::saved).orElse(modified), size, manifest);
+    }
+
+    /** Ignores the manifest of an older file with the same name. */
+    private static Optional<SnapshotManifest> manifest(Path file) throws IOException {
+        Path manifest = SnapshotDirectory.manifest(file);
+        if (!Files.isRegularFile(manifest)) {
+            return Optional.empty();
+        }
+        String digest = digest(file);
+        long size = Files.size(file);
+        return SnapshotManifest.parse(Files.readString(manifest))
+                .filter(found -> found.describes(file.getFileName().toString(), size, digest));
+    }
+
+    private static String digest(Path file) throws IOException {
+        byte[] last = new byte[TrailingDigest.LENGTH];
+        try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "r")) {
+            content.seek(Math.max(0, content.length() - last.length));
+            int read = content.read(last);
+            return read == last.length ? HexFormat.of().formatHex(last) : "";
+        }
+    }
+
+    public String name() {
+        return file.getFileName().toString();
+    }
+
+    public String manifestName() {
+        return SnapshotDirectory.manifest(file).getFileName().toString();
+    }
+
+    /** Equal for snapshots of one cluster. The name is not enough in a directory that several operators use. */
+    public List<String> origin() {
+        return List.of(cluster(), manifest.map(SnapshotManifest::clusterId).orElse(""));
+    }
+
+    /** 0 without a manifest. */
+    public long revision() {
+        return manifest.map(SnapshotManifest::revision).orElse(0L);
+    }
+
+    public String cluster() {
+        return manifest.map(SnapshotManifest::cluster).orElse("");
+    }
+}

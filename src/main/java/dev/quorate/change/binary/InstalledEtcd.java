@@ -1,7 +1,0 @@
-package dev.quorate.change.binary;
-
-import dev.quorate.adapter.etcd.EtcdVersion;
-import java.nio.file.Path;
-
-/** An {@code etcd} program on a host, with its version. */
-public record InstalledEtcd(Path etcd, EtcdVersion version) {}

@@ -1,7 +1,0 @@
-/**
- * What this machine keeps for a cluster: its file as it is and as it was applied, its lock, and how to connect to it.
- */
-@NullMarked
-package dev.quorate.change.home;
-
-import org.jspecify.annotations.NullMarked;

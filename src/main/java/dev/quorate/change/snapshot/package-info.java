@@ -1,7 +1,0 @@
-/**
- * Where snapshots are kept, and how one is fetched, verified and restored.
- */
-@NullMarked
-package dev.quorate.change.snapshot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,183 @@
+package dev.quorate.cluster.binary;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.environment.UserHome;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds etcd on the local machine, and fetches it if there is none. */
+public final class EtcdBinaries {
+
+    /** The architecture of this machine, as releases name it. */
+    private static final String OWN = System.getProperty("os.arch").replace("aarch64", "arm64");
+
+    private final Host host;
+    private final Path cache;
+    private final Path versions;
+    private final List<Path> searchPath;
+    private final String releases;
+
+    /**
+     * @param host the local machine
+     * @param environment the environment variables; {@code PATH}, {@code HOME} and {@code QUORATE_CACHE} are used
+     */
+    public EtcdBinaries(Host host, Map<String, String> environment) {
+        this.host = host;
+        this.cache = cacheOf(environment);
+        this.versions = cache.resolve("etcd");
+        this.searchPath = searchPathOf(environment);
+        this.releases = environment.getOrDefault("QUORATE_ETCD_RELEASES", BundledFetch.RELEASES);
+    }
+
+    private static Path cacheOf(Map<String, String> environment) {
+        String chosen = environment.getOrDefault("QUORATE_CACHE", "");
+        return chosen.isEmpty() ? UserHome.of(environment).resolve(".cache/quorate") : Path.of(chosen);
+    }
+
+    private static List<Path> searchPathOf(Map<String, String> environment) {
+        List<Path> directories = new ArrayList<>();
+        for (String directory : environment.getOrDefault("PATH", "").split(":")) {
+            if (directory.startsWith("/") && !isClosed(Path.of(directory))) {
+                directories.add(Path.of(directory));
+            }
+        }
+        return directories;
+    }
+
+    /** Whether this user may not search {@code directory}, as with root's directories after {@code su}. Shells skip those too. */
+    private static boolean isClosed(Path directory) {
+        return !Files.isExecutable(directory) && !Files.notExists(directory);
+    }
+
+    /** Finds an existing etcd: the newest in the cache or the first on {@code PATH}, whichever is newer. Changes nothing. */
+    public Optional<InstalledEtcd> find(Optional<EtcdVersion> wanted) throws InterruptedException {
+        List<Path> cached = cachedVersions().stream()
+                .filter(version -> wanted.map(version::equals).orElse(true))
+                .map(this::place)
+                .toList();
+        return Stream.of(first(cached, wanted), first(searchPath, wanted))
+                .flatMap(Optional::stream)
+                .max(Comparator.comparing(InstalledEtcd::version));
+    }
+
+    private Optional<InstalledEtcd> first(List<Path> directories, Optional<EtcdVersion> wanted)
+            throws InterruptedException {
+        for (Path directory : directories) {
+            Optional<InstalledEtcd> program = programIn(directory, wanted);
+            if (program.isPresent()) {
+                return program;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The directories that may contain etcd: those on {@code PATH}, then the versions in the cache, the newest first. */
+    public List<Path> directories() throws InterruptedException {
+        List<Path> directories = new ArrayList<>(searchPath);
+        cachedVersions().forEach(version -> directories.add(versions.resolve(version.toString())));
+        return directories;
+    }
+
+    private List<EtcdVersion> cachedVersions() throws InterruptedException {
+        return host.files().list(versions).stream()
+                .flatMap(name -> EtcdVersion.parse(name).stream())
+                .sorted(Comparator.reverseOrder())
+                .toList();
+    }
+
+    private Optional<InstalledEtcd> programIn(Path directory, Optional<EtcdVersion> wanted)
+            throws InterruptedException {
+        Path etcd = directory.resolve("etcd");
+        return EtcdProgram.versionAt(host, etcd)
+                .filter(version -> wanted.map(version::equals).orElse(true))
+                .map(version -> new InstalledEtcd(etcd, version));
+    }
+
+    /** The cache directory of {@code version} for this machine, which may not exist yet. */
+    public Path place(EtcdVersion version) {
+        return versions.resolve(version.toString());
+    }
+
+    /** The cache directory of {@code version} for hosts of {@code architecture}, as releases name it. */
+    public Path place(EtcdVersion version, String architecture) {
+        return architecture.equals(OWN)
+                ? place(version)
+                : cache.resolve("etcd-" + architecture).resolve(version.toString());
+    }
+
+    /** The directory that a release archive is unpacked to. */
+    public Path unpacked(Path archive) {
+        return cache.resolve("unpacked").resolve(archive.getFileName() + "-" + lastChange(archive));
+    }
+
+    /** Part of the directory name, so that an archive that was replaced is unpacked again. */
+    private static long lastChange(Path archive) {
+        return archive.toFile().lastModified();
+    }
+
+    /** The directory for programs that were compressed for sending to hosts. */
+    public Path packed() {
+        return cache.resolve("packed");
+    }
+
+    /**
+     * Fetches {@code version} for {@code architecture} into the cache.
+     *
+     * @throws OperatorException saying what was tried
+     */
+    public void fetch(EtcdVersion version, String architecture) throws InterruptedException {
+        Optional<String> complaint = BundledFetch.fetch(
+                host, version, cache, architecture.equals(OWN) ? "" : architecture, BundledFetch.ANY);
+        if (complaint.isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "etcd " + version + " could not be downloaded: " + complaint.get(),
+                    "copy etcd, etcdctl and etcdutl into " + place(version, architecture)
+                            + ", or specify their location in the cluster file");
+        }
+    }
+
+    /** Says what would be downloaded, from where and to where; empty if this machine has the etcd that is wanted. */
+    public Optional<String> download(Optional<EtcdVersion> wanted) throws InterruptedException {
+        if (find(wanted).isPresent()) {
+            return Optional.empty();
+        }
+        String others = wanted.isPresent()
+                ? "If that fails, Quorate uses the Debian package of this version, or builds etcd if Go is"
+                        + " installed."
+                : "If that fails, Quorate tries older releases, and then packages from the Debian archive.";
+        return Optional.of("etcd " + wanted.orElse(BundledFetch.VERSIONS.getFirst()) + " will be downloaded from "
+                + releases + " into " + versions + ". " + others);
+    }
+
+    /**
+     * Fetches an etcd for this machine into the cache.
+     *
+     * @throws OperatorException giving each reason once
+     */
+    public InstalledEtcd obtain(Optional<EtcdVersion> wanted) throws InterruptedException {
+        List<String> complaints = new ArrayList<>();
+        String ways = wanted.isPresent() ? BundledFetch.ANY : BundledFetch.QUICK;
+        for (EtcdVersion version : wanted.map(List::of).orElse(BundledFetch.VERSIONS)) {
+            Optional<String> complaint = BundledFetch.fetch(host, version, cache, "", ways);
+            Optional<InstalledEtcd> program = find(Optional.of(version));
+            if (program.isPresent()) {
+                return program.get();
+            }
+            complaint.ifPresent(complaints::add);
+        }
+        String what = "etcd" + wanted.map(version -> " " + version).orElse("") + " was not found on PATH or in "
+                + versions + ", and the download failed: " + BundledFetch.eachOnce(complaints);
+        throw OperatorException.of(
+                ExitCode.ERROR, what, "install etcd on PATH or as " + versions + "/VERSION/etcd, then try again");
+    }
+}

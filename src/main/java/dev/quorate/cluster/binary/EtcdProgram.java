@@ -1,0 +1,27 @@
+package dev.quorate.cluster.binary;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds out whether a program is etcd, and which version. */
+public final class EtcdProgram {
+
+    private static final Pattern VERSION = Pattern.compile("(?m)^etcd Version: (\\S+)");
+
+    private EtcdProgram() {}
+
+    /** The version of the etcd at {@code path}; empty if there is no etcd that runs. */
+    public static Optional<EtcdVersion> versionAt(Host host, Path path) throws InterruptedException {
+        if (host.files().stat(path).isEmpty()) {
+            return Optional.empty();
+        }
+        Matcher version = VERSION.matcher(
+                host.run(ShellCommand.reads(path.toString(), "--version")).text());
+        return version.find() ? EtcdVersion.parse(version.group(1)) : Optional.empty();
+    }
+}

@@ -1,0 +1,121 @@
+package dev.quorate.cluster.container;
+
+import dev.quorate.adapter.remote.ContainerName;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How a container is made, according to its engine or to the unit that creates it.
+ *
+ * @param image as its owner wrote it
+ * @param imageId the image that the container really has
+ * @param command the entry point with its arguments
+ * @param networks empty if it uses the network of the host
+ * @param ports in the form of {@code --publish}
+ * @param options the other options that a container in its place needs
+ * @param traits see {@link Traits}
+ */
+public record ContainerDefinition(
+        ContainerName id,
+        String image,
+        String imageId,
+        List<String> command,
+        Map<String, String> variables,
+        List<Mount> mounts,
+        List<Network> networks,
+        List<String> ports,
+        List<String> options,
+        Traits traits) {
+
+    /**
+     * @param source the directory or file on the host
+     * @param volume what {@code --volume} takes before the first colon: the name of a volume, or {@code source}
+     */
+    public record Mount(Path source, Path target, String volume, boolean writable) {}
+
+    /** @param address its fixed address, or empty text */
+    public record Network(String name, List<String> aliases, String address) {}
+
+    /**
+     * @param user as in {@code --user}, or empty text
+     * @param layer the directory of the host with the files that are on no volume, if there is one
+     * @param project of Compose, or empty text
+     * @param disposable whether the container is removed when it stops, or belongs to a unit
+     */
+    public record Traits(
+            String user, Path workingDirectory, Optional<Path> layer, String project, boolean disposable) {}
+
+    /** The words of an entry point that runs the command after it. */
+    private static final String WRAPPER = "(.*/)?((ba|da|a)?sh|.*\\.sh|.*entrypoint.*|tini|dumb-init|env|nice|--)";
+
+    /** The path on the host of {@code path} in the container; empty if it is on no volume. */
+    public Optional<Path> onHost(Path path) {
+        Path absolute = inside(path);
+        return mounts.stream()
+                .filter(mount -> absolute.startsWith(mount.target()))
+                .max(Comparator.comparingInt(mount -> mount.target().getNameCount()))
+                .map(mount -> mount.source().resolve(mount.target().relativize(absolute)));
+    }
+
+    /** {@code path} as an absolute path in the container. */
+    public Path inside(Path path) {
+        return traits.workingDirectory().resolve(path).normalize();
+    }
+
+    public boolean usesHostNetwork() {
+        return networks.isEmpty();
+    }
+
+    /** Whether it lives in the network of another container or of a pod, or has none. */
+    public boolean lacksOwnNetwork() {
+        return networks.stream().anyMatch(network -> network.name().matches("none|(container|ns|pod):.*"));
+    }
+
+    /** Whether only the other containers of its networks know it as {@code host}. */
+    public boolean hasAlias(String host) {
+        return !usesHostNetwork()
+                && (id.name().equals(host)
+                        || networks.stream()
+                                .anyMatch(network -> network.aliases().contains(host)
+                                        || network.address().equals(host)));
+    }
+
+    public boolean isBitnami() {
+        return "etcd".equals(variables.get("BITNAMI_APP_NAME"))
+                || command.stream().anyMatch(word -> word.startsWith("/opt/bitnami/scripts/"));
+    }
+
+    /** The command line from etcd on, or from a shell whose script has it; empty if the container runs no member. */
+    public List<String> etcdCommand() {
+        if (isBitnami()) {
+            return List.of("etcd");
+        }
+        for (int index = 0; index < command.size(); index++) {
+            String word = command.get(index);
+            boolean script = index + 2 < command.size()
+                    && command.get(index + 1).matches("-[a-z]*c")
+                    && word.endsWith("sh")
+                    && command.get(index + 2).matches("(?s)(.*[\\s/;])?etcd(\\s.*)?");
+            if (script || word.matches("(/.*/)?etcd")) {
+                List<String> etcd = command.subList(index, command.size());
+                return etcd.contains("grpc-proxy") || etcd.contains("gateway") ? List.of() : etcd;
+            }
+            if (!word.matches(WRAPPER)) {
+                return List.of();
+            }
+        }
+        return List.of();
+    }
+
+    /** The etcd program, as an entry point for another container of the same image. */
+    public String program() {
+        return etcdCommand().stream()
+                .limit(1)
+                .filter(word -> word.endsWith("etcd"))
+                .findFirst()
+                .orElse("etcd");
+    }
+}

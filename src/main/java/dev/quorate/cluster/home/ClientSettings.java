@@ -1,0 +1,165 @@
+package dev.quorate.cluster.home;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.adapter.x509.CertificateRequest;
+import dev.quorate.adapter.x509.FileNames;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterAuthority;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberUrls;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.TlsMode;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How an operator's client connects to a cluster: by the members' public names if they have any, with the first client
+ * certificate.
+ */
+public final class ClientSettings {
+
+    private ClientSettings() {}
+
+    /**
+     * Uses the certificates kept on this machine. If there are none and the cluster was adopted, uses the connection
+     * that was saved then.
+     *
+     * @throws OperatorException if no certificate of the cluster authenticates clients, or no connection to an adopted
+     *     cluster was saved
+     */
+    public static EtcdSettings of(ClusterSpec spec, ClusterDirectory home, PkiStore store, SavedConnection wayIn) {
+        if (!spec.tls().clients().needsCertificate()) {
+            return withoutCertificates(spec, home.isAdopted() ? wayIn.to(spec.name()) : Optional.empty());
+        }
+        Optional<FileNames> client = client(spec);
+        boolean here = client.filter(files -> Files.exists(store.directory().resolve(files.certificate())))
+                .isPresent();
+        if (home.isAdopted() && !here && !AppliedFile.isWithoutCertificates(home)) {
+            return withMembers(wayIn.require(spec.name()), spec);
+        }
+        EtcdSettings own =
+                of(spec, authority(spec, store), store.directory(), client.orElseThrow(() -> nobodyIsLetIn(spec)));
+        Optional<EtcdSettings.Identity> user =
+                home.isAdopted() ? wayIn.to(spec.name()).flatMap(EtcdSettings::credentials) : Optional.empty();
+        return new EtcdSettings(own.endpoints(), own.tls(), user, own.timeouts(), own.keepAlive());
+    }
+
+    /** The TLS settings of a client that needs no files; empty if it needs some. */
+    public static Optional<EtcdSettings.Tls> withoutFiles(ClusterSpec spec) {
+        TlsMode mode = spec.tls().clients();
+        return mode.needsCertificate()
+                ? Optional.empty()
+                : Optional.of(new EtcdSettings.Tls(
+                        Optional.empty(), Optional.empty(), Optional.empty(), mode == TlsMode.AUTO));
+    }
+
+    private static EtcdSettings withoutCertificates(ClusterSpec spec, Optional<EtcdSettings> saved) {
+        return new EtcdSettings(
+                spec.members().stream().map(member -> endpoint(spec, member)).toList(),
+                withoutFiles(spec).orElseThrow(),
+                saved.flatMap(EtcdSettings::credentials),
+                EtcdSettings.Timeouts.DEFAULT,
+                EtcdSettings.KeepAlive.DEFAULT);
+    }
+
+    /** The saved endpoints, and those of members that have other addresses or ports by now. */
+    private static EtcdSettings withMembers(EtcdSettings saved, ClusterSpec spec) {
+        Map<String, Endpoint> endpoints = new LinkedHashMap<>();
+        saved.endpoints().forEach(endpoint -> endpoints.put(endpoint.authority(), endpoint));
+        spec.members().stream()
+                .map(member -> endpoint(spec, member))
+                .forEach(endpoint -> endpoints.putIfAbsent(endpoint.authority(), endpoint));
+        return saved.withEndpoints(List.copyOf(endpoints.values()));
+    }
+
+    private static OperatorException nobodyIsLetIn(ClusterSpec spec) {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                ("%s has no certificate that a client can use: neither the certificates in"
+                                + " certificates.clients nor those of the members allow clientAuth")
+                        .formatted(spec.name()),
+                "add \"clients: [client]\" to certificates in the cluster file");
+    }
+
+    /** The certificate of the CA that clients trust. See {@link ClusterAuthority#file}. */
+    public static Path authority(ClusterSpec spec, PkiStore store) {
+        return ClusterAuthority.ofClients(spec).file(store);
+    }
+
+    private static EtcdSettings of(ClusterSpec spec, Path authority, Path pki, FileNames client) {
+        List<Endpoint> endpoints =
+                spec.members().stream().map(member -> endpoint(spec, member)).toList();
+        EtcdSettings.Tls tls = new EtcdSettings.Tls(
+                Optional.of(authority),
+                Optional.of(pki.resolve(client.certificate())),
+                Optional.of(pki.resolve(client.key())),
+                false);
+        return new EtcdSettings(
+                endpoints, tls, Optional.empty(), EtcdSettings.Timeouts.DEFAULT, EtcdSettings.KeepAlive.DEFAULT);
+    }
+
+    /**
+     * The first client certificate, else a member's certificate that allows client authentication: members require one.
+     */
+    private static Optional<FileNames> client(ClusterSpec spec) {
+        return ClusterAuthority.ofClients(spec).requests().stream()
+                .filter(request -> request.usages().authenticatesClients())
+                .min(Comparator.comparing(request -> request.profile() != CertificateProfile.CLIENT))
+                .map(CertificateRequest::files);
+    }
+
+    /**
+     * The endpoint with the member's address, by the endpoint with its public name. From this machine, only the address
+     * may be reachable.
+     */
+    public static Map<Endpoint, Endpoint> alternatives(ClusterSpec spec) {
+        Map<Endpoint, Endpoint> alternatives = new LinkedHashMap<>();
+        for (NodeSpec member : spec.members()) {
+            if (!member.publicNames().isEmpty()) {
+                alternatives.put(endpoint(spec, member), endpoint(spec, member.address()));
+            }
+        }
+        return alternatives;
+    }
+
+    private static Endpoint endpoint(ClusterSpec spec, NodeSpec member) {
+        Endpoint advertised = new Endpoint(new MemberUrls(spec).advertiseClients(member));
+        if (member.container().isPresent() || (member.publicNames().isEmpty() && resolves(advertised.host()))) {
+            return advertised;
+        }
+        String host = member.publicNames().isEmpty()
+                ? member.address()
+                : member.publicNames().getFirst();
+        return endpoint(spec, host);
+    }
+
+    private static Endpoint endpoint(ClusterSpec spec, String host) {
+        return new Endpoint("%s://%s:%d"
+                .formatted(
+                        spec.tls().clients().scheme(),
+                        host.contains(":") ? "[" + host + "]" : host,
+                        spec.configuration().ports().client()));
+    }
+
+    /**
+     * Whether this machine can resolve {@code host}. If not, the address is used, which the certificates contain too.
+     */
+    private static boolean resolves(String host) {
+        try {
+            return InetAddress.getByName(host) != null;
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package dev.quorate.cluster.home;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.ChangeTarget;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.ClusterFiles;
+import dev.quorate.session.Session;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.StateDirectory;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the cluster that a line refers to: the one of {@code --file}, else the one it names, else the one in use, else
+ * the only one.
+ */
+public final class ClusterChoice {
+
+    public static final Argument<Optional<String>> NAME = Argument.optional(
+            "name",
+            ValueTypes.TEXT.named("name").completing(CompletionKind.CLUSTER),
+            "name of the cluster (default: the current cluster)");
+    public static final Flag<Optional<Path>> FILE = Flag.optional(
+            "file",
+            ValueType.of("file", Path::of).completing(CompletionKind.FILE),
+            "cluster file to use instead of the file saved under the cluster's name");
+
+    /** The endpoint of a session that has no other. */
+    private static final List<Endpoint> NONE = List.of(new Endpoint("127.0.0.1:2379"));
+
+    private final StateDirectory home;
+    private final ClusterFiles files;
+    private final Sessions sessions;
+
+    public ClusterChoice(StateDirectory home, Sessions sessions) {
+        this.home = home;
+        this.files = new ClusterFiles(home.clusters());
+        this.sessions = sessions;
+    }
+
+    public ClusterFiles files() {
+        return files;
+    }
+
+    /** The cluster file, which may not exist. */
+    public Path file(Values line) {
+        return file(line, line.get(NAME));
+    }
+
+    private Path file(Values line, Optional<String> name) {
+        return line.get(FILE)
+                .or(() -> name.map(this::existing))
+                .orElseGet(this::inUse)
+                .toAbsolutePath();
+    }
+
+    public ClusterDocument read(Values line) {
+        return ClusterFile.read(file(line));
+    }
+
+    /** @throws OperatorException if the cluster file has errors */
+    public KnownCluster cluster(Values line) {
+        return KnownCluster.of(read(line), home);
+    }
+
+    /**
+     * The cluster called {@code name}, for a line that has the name among other words.
+     *
+     * @throws OperatorException if the cluster file has errors
+     */
+    public KnownCluster cluster(Values line, Optional<String> name) {
+        return KnownCluster.of(ClusterFile.read(file(line, name)), home);
+    }
+
+    /** The cluster in use, whatever the line names. */
+    public KnownCluster current() {
+        return KnownCluster.of(ClusterFile.read(inUse().toAbsolutePath()), home);
+    }
+
+    /** The file of the cluster that a line refers to if it names none. */
+    public Optional<Path> fileInUse() {
+        return files.meant(sessions.current().cluster());
+    }
+
+    /** Whether the command names a cluster or its file. */
+    public static boolean isNamed(Values line) {
+        return line.get(NAME).isPresent() || line.get(FILE).isPresent();
+    }
+
+    /** Whether the command is about the session's endpoints, and no cluster file is known to describe them. */
+    public boolean meansEndpoints(Values line) {
+        Session session = sessions.current();
+        boolean withoutFile = session.cluster()
+                .map(name -> !files.has(name))
+                .orElseGet(() -> !session.etcd().endpoints().equals(NONE)
+                        || files.names().isEmpty());
+        return !isNamed(line) && (withoutFile || hasOtherEndpoints());
+    }
+
+    /** Whether {@code --endpoints} leads away from the cluster in use, whose hosts must then not be judged by the answers. */
+    public boolean hasOtherEndpoints() {
+        return sessions.current().cluster().equals(sessions.standing().cluster())
+                && Collections.disjoint(addresses(sessions.current()), addresses(sessions.standing()));
+    }
+
+    private static List<String> addresses(Session session) {
+        return session.etcd().endpoints().stream().map(Endpoint::authority).toList();
+    }
+
+    /** The cluster that a line changes. */
+    public ChangeTarget target(Values line) {
+        return target(line.get(FILE), line.get(NAME));
+    }
+
+    /** The cluster that a line changes, given the values of its {@code file} and {@code name}. */
+    public ChangeTarget target(Optional<Path> file, Optional<String> name) {
+        return file.map(given -> ClusterFile.load(given.toAbsolutePath()).name())
+                .or(() -> name)
+                .or(() -> fileInUse().map(ClusterFiles::nameOf))
+                .<ChangeTarget>map(ChangeTarget.Named::new)
+                .orElseGet(ChangeTarget.InUse::new);
+    }
+
+    private Path existing(String name) {
+        if (!files.has(name)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT, "there is no cluster file for \"" + name + "\"", hint(files.names()));
+        }
+        return files.of(name);
+    }
+
+    private Path inUse() {
+        return fileInUse()
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS,
+                        sessions.current()
+                                .cluster()
+                                .map(name -> "the current cluster, " + name + ", has no cluster file")
+                                .orElse("no cluster is selected"),
+                        hint(files.names())));
+    }
+
+    private static String hint(List<String> names) {
+        return names.isEmpty()
+                ? "create a cluster with cluster init NAME, or specify a cluster file with --file"
+                : "specify one of these clusters: " + String.join(", ", names)
+                        + "; or specify a cluster file with --file";
+    }
+
+    /** The connection of the session, for the cluster {@code name} that was found by SSH: without certificates that it has only because another cluster is in use. */
+    public EtcdSettings connectionTo(String name) {
+        EtcdSettings given = sessions.current().etcd();
+        boolean foreign = given.tls().equals(sessions.standing().etcd().tls())
+                && given.tls()
+                        .certificate()
+                        .filter(file -> file.startsWith(home.clusters()) && !file.startsWith(home.cluster(name)))
+                        .isPresent();
+        return foreign ? given.withTls(EtcdSettings.Tls.NONE) : given;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.quorate.cluster.home;
+
+import dev.quorate.model.spec.file.ClusterFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The directory in which the console keeps the files of one cluster. */
+public record ClusterDirectory(Path directory) {
+
+    public Path file() {
+        return directory.resolve(ClusterFile.NAME);
+    }
+
+    public Path pki() {
+        return directory.resolve("pki");
+    }
+
+    /** The copy of a certificate of a member's host, with which this machine logs in to an adopted cluster. */
+    public Path memberCertificate() {
+        return directory.resolve("member.crt");
+    }
+
+    /** The key of {@link #memberCertificate}. */
+    public Path memberKey() {
+        return directory.resolve("member.key");
+    }
+
+    /** Contains a directory for each member that runs as a process on this machine. */
+    public Path members() {
+        return directory.resolve("members");
+    }
+
+    /** Contains the files of the drill that is running; missing if there is none. */
+    public Path drill() {
+        return directory.resolve("drill");
+    }
+
+    /** Records the addresses of the hosts that are lost in a drill, one per line. */
+    public Path lostHosts() {
+        return drill().resolve("lost-hosts");
+    }
+
+    /** The lock file, held by the console that is changing the cluster. */
+    Path lock() {
+        return directory.resolve("lock");
+    }
+
+    /** The file that marks a cluster as adopted, that is, not built by this console. */
+    public Path adopted() {
+        return directory.resolve("journal").resolve("adopted");
+    }
+
+    /** The file that marks an adopted cluster whose cluster file has been compared with all hosts. */
+    public Path adoptionVerified() {
+        return directory.resolve("journal").resolve("adoption-verified");
+    }
+
+    /** Records that the cluster file of an adopted cluster has been compared with all hosts. */
+    public void recordAdoptionVerified() {
+        if (isAdopted()) {
+            ClusterFile.write(adoptionVerified(), "", true);
+        }
+    }
+
+    /** Whether the cluster was adopted, not built by this console. */
+    public boolean isAdopted() {
+        return Files.exists(adopted()) && Files.exists(joined());
+    }
+
+    /** Records a recovery until it is complete. */
+    public Path recovery() {
+        return directory.resolve("journal").resolve("recovery");
+    }
+
+    /** Whether a recovery is on record that no console is running. */
+    public boolean hasInterruptedRecovery() {
+        return Files.exists(recovery()) && ClusterLock.holder(this).isEmpty();
+    }
+
+    /** Records the places of its continuous backups. */
+    public Path backups() {
+        return directory.resolve("journal").resolve("backups");
+    }
+
+    /** Records the {@code SeenSchedule}. */
+    public Path schedule() {
+        return directory.resolve("journal").resolve("schedule");
+    }
+
+    /** The cluster file that the hosts matched last: where members were before the file was changed. */
+    public Path applied() {
+        return directory.resolve("journal").resolve("applied.yaml");
+    }
+
+    /** Records the names of the members that have joined the cluster. */
+    public Path joined() {
+        return directory.resolve("journal").resolve("joined");
+    }
+
+    /** Records what the cluster is: its ID, its members, and those that recoveries have left out. */
+    public Path identity() {
+        return directory.resolve("journal").resolve("identity");
+    }
+
+    /** See {@code RevisionRecord}. */
+    public Path revision() {
+        return directory.resolve("journal").resolve("revision");
+    }
+}

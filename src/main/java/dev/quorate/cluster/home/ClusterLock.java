@@ -1,0 +1,97 @@
+package dev.quorate.cluster.home;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.LockFile;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Prevents two consoles from changing a cluster at the same time. */
+public final class ClusterLock {
+
+    private static final Pattern PROCESS = Pattern.compile(", process (\\d{1,18}), ");
+
+    /** Work that runs while the lock is held. */
+    @FunctionalInterface
+    public interface Work<T> {
+        T run() throws Exception;
+    }
+
+    private ClusterLock() {}
+
+    /**
+     * Runs {@code work} while holding the lock.
+     *
+     * @param command the running command, which other consoles are shown: {@code cluster up}
+     * @throws OperatorException if another console holds the lock; the message says which
+     */
+    public static <T> T during(ClusterDirectory home, String command, Clock clock, Work<T> work) throws Exception {
+        try (LockFile lock = take(home)) {
+            lock.sign("%s of %s, process %d, since %s"
+                    .formatted(
+                            command,
+                            System.getProperty("user.name"),
+                            ProcessHandle.current().pid(),
+                            clock.instant().truncatedTo(ChronoUnit.SECONDS)));
+            return work.run();
+        }
+    }
+
+    private static LockFile take(ClusterDirectory home) {
+        try {
+            Optional<LockFile> lock = LockFile.tryTake(home.lock());
+            if (lock.isEmpty()) {
+                throw taken(home, LockFile.holder(home.lock()));
+            }
+            return lock.get();
+        } catch (IOException e) {
+            String what = "cannot lock %s: %s".formatted(home.lock(), e.getMessage());
+            throw new OperatorException(
+                    new Failure(what, "choose a writable state directory: QUORATE_HOME=DIRECTORY", ExitCode.IO), e);
+        }
+    }
+
+    private static OperatorException taken(ClusterDirectory home, String holder) {
+        return OperatorException.of(
+                ExitCode.ERROR,
+                "%s is changing %s: %s"
+                        .formatted(
+                                isOwn(holder) ? "a job in this console" : "another console",
+                                home.directory().getFileName(),
+                                holder.isEmpty() ? "the change has just started" : holder),
+                isOwn(holder)
+                        ? "wait until the job has finished; use 'jobs' to see its progress, or 'stop' to cancel it"
+                        : "wait until that change has finished, or stop that process, then try again");
+    }
+
+    /** The command with which another console is changing the cluster, with its user and its start; empty if there is none. */
+    public static Optional<String> otherHolder(ClusterDirectory home) {
+        return holder(home).filter(holder -> !isOwn(holder));
+    }
+
+    /** Like {@link #otherHolder}, but a job of this console counts too. */
+    public static Optional<String> holder(ClusterDirectory home) {
+        try {
+            return Optional.of(LockFile.holder(home.lock()))
+                    .filter(holder -> process(holder).isPresent());
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isOwn(String holder) {
+        return process(holder).filter(ProcessHandle.current()::equals).isPresent();
+    }
+
+    /** Empty if it has ended: a console that was killed leaves its text in the file. */
+    private static Optional<ProcessHandle> process(String holder) {
+        return PROCESS.matcher(holder)
+                .results()
+                .findFirst()
+                .flatMap(found -> ProcessHandle.of(Long.parseLong(found.group(1))));
+    }
+}

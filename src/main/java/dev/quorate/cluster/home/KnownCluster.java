@@ -1,0 +1,229 @@
+package dev.quorate.cluster.home;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterAuthority;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.KubeadmJob;
+import dev.quorate.model.spec.MemberSettings.State;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.ClusterText;
+import dev.quorate.session.StateDirectory;
+import java.nio.file.Files;
+import java.time.Clock;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** A cluster as its file describes it, and the directory with its other files. */
+public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDirectory home) {
+
+    /** @throws OperatorException if the file has errors */
+    public static KnownCluster of(ClusterDocument document, StateDirectory home) {
+        ClusterSpec spec = document.spec();
+        return new KnownCluster(document, spec, new ClusterDirectory(home.cluster(spec.name())));
+    }
+
+    /**
+     * The cluster with {@code change} made to its file, but only in memory. {@code OperationContext.updateFile} or
+     * {@link #keep} writes the file.
+     *
+     * @throws OperatorException if the changed file has errors
+     */
+    public KnownCluster with(UnaryOperator<ClusterText> change) {
+        String text = change.apply(new ClusterText(document.text())).text();
+        ClusterDocument changed = ClusterDocument.parse(document.file(), text);
+        return new KnownCluster(changed, changed.spec(), home);
+    }
+
+    /** The members on their hosts. {@code hosts} returns the host of a member. */
+    public List<NodeLayout> layouts(Function<NodeSpec, Host> hosts) {
+        JoinedMembers joined = JoinedMembers.of(home);
+        Optional<ClusterSpec> applied = AppliedFile.of(this);
+        return spec.members().stream()
+                .map(member -> layout(member, hosts.apply(member), joined, applied))
+                .toList();
+    }
+
+    private NodeLayout layout(NodeSpec member, Host host, JoinedMembers joined, Optional<ClusterSpec> applied) {
+        Optional<Node> former = applied.flatMap(before ->
+                        former(before, member).map(old -> new NodeLayout(before, old, host, State.NEW, true).node()))
+                .filter(old -> joined.has(member.name()) || joined.has(old.name()));
+        boolean known = former.isPresent() || joined.has(member.name());
+        State state = known || joined.names().isEmpty() ? State.NEW : State.EXISTING;
+        return new NodeLayout(spec, member, host, state, known)
+                .after(former)
+                .withUnverified(unverified())
+                .withAdopted(home.isAdopted());
+    }
+
+    /** The cluster as adoption described it; empty if that is known to match all hosts. */
+    public Optional<ClusterSpec> unverified() {
+        if (!home.isAdopted() || !spec.service().hasUnits() || Files.exists(home.adoptionVerified())) {
+            return Optional.empty();
+        }
+        return AppliedFile.of(this).or(() -> Optional.of(spec));
+    }
+
+    /**
+     * What {@code member} was in the {@code applied} file. It is renamed if it has the address of a member whose name is gone.
+     * Processes of this machine are not renamed, as their directories have their names.
+     */
+    private Optional<NodeSpec> former(ClusterSpec applied, NodeSpec member) {
+        return applied.member(member.name())
+                .or(() -> applied.members().stream()
+                        .filter(old -> old.address().equals(member.address())
+                                && spec.member(old.name()).isEmpty())
+                        .filter(_ -> spec.service().onHosts())
+                        .findFirst());
+    }
+
+    /** Whether a member has another address than when the hosts matched the file last. */
+    public boolean hasNewAddresses() {
+        return AppliedFile.of(this).stream()
+                .flatMap(applied -> applied.members().stream())
+                .anyMatch(before -> spec.member(before.name())
+                        .filter(now -> !now.address().equals(before.address()))
+                        .isPresent());
+    }
+
+    /** @throws OperatorException if the file changes the TLS mode of a port: a restarted member would be cut off from the others or from this machine */
+    public void requireSameTls() {
+        if (AppliedFile.of(this)
+                .filter(before -> ClusterAuthority.of(before).size()
+                        != ClusterAuthority.of(spec).size())
+                .isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "certificates.peer-authority of %s cannot be added or removed one member at a time"
+                            .formatted(spec.name()),
+                    onlyWithOutage());
+        }
+        if (changesTls()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "configuration.tls.clients and configuration.tls.peers of %s cannot be changed one member at a time"
+                            .formatted(spec.name()),
+                    onlyWithOutage());
+        }
+    }
+
+    /** @throws OperatorException if the members are static pods and were not adopted here: a plan would create them, with a CA of its own */
+    public void requireAdoptedPods() {
+        if (spec.service().hasPods() && (!home.isAdopted() || isNew())) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the members of %s are static pods, which only kubeadm creates".formatted(spec.name()),
+                    "run 'kubeadm init' on a new node; for an existing cluster, run '%s'"
+                            .formatted(KubeadmJob.adoptAgain(spec)));
+        }
+    }
+
+    private String onlyWithOutage() {
+        return ("undo the change in %s; or, if an outage is acceptable, stop the clients, run 'snapshot"
+                        + " save FILE', then 'recover restore FILE'")
+                .formatted(document.file());
+    }
+
+    /** Whether a port has another TLS mode than when the hosts matched the file last. */
+    public boolean changesTls() {
+        return AppliedFile.of(this)
+                .map(ClusterSpec::tls)
+                .filter(before -> before.clients() != spec.tls().clients()
+                        || before.peers() != spec.tls().peers())
+                .isPresent();
+    }
+
+    /** Whether the cluster has not been created yet: no member is on record as joined. */
+    public boolean isNew() {
+        return JoinedMembers.of(home).names().isEmpty();
+    }
+
+    /** Remarks on settings that work but should be written differently, one per line. */
+    public List<String> remarks() {
+        return document.remarks().stream()
+                .map(remark -> document.file() + ":" + remark)
+                .toList();
+    }
+
+    /** Whether the file on this machine has the content of {@code document}. */
+    private boolean isKept() {
+        return Files.exists(document.file())
+                && ClusterFile.read(document.file()).text().equals(document.text());
+    }
+
+    /**
+     * Writes the file if it was changed in memory, and a copy under the cluster's name, so that later commands need
+     * only the name.
+     */
+    public void keep() {
+        AppliedFile.keepCopy(this);
+        if (!isKept()) {
+            ClusterFile.write(document.file(), document.text(), true);
+        }
+        if (!document.file().equals(home.file())) {
+            ClusterFile.write(home.file(), document.text(), true);
+        }
+    }
+
+    /** Records that all hosts match the file. From then on, the next file is compared with this one. */
+    public void recordApplied() {
+        AppliedFile.keep(home, document);
+    }
+
+    /** The cluster's certificates and keys on this machine. */
+    public PkiStore pki(Clock clock) {
+        return PkiStore.at(home.pki(), clock);
+    }
+
+    /**
+     * Opens the key of the CA if certificates are to be issued with it, so that a wrong passphrase is found before any change.
+     */
+    public void unlockAuthority(PassphraseSource passphrases) {
+        PkiStore pki = pki(Clock.systemUTC());
+        for (ClusterAuthority authority : ClusterAuthority.of(spec)) {
+            PkiStore store = authority.store(pki);
+            if (authority.signsHere(pki) && !store.missing(authority.requests()).isEmpty()) {
+                store.authority(passphrases);
+            }
+        }
+    }
+
+    /** Returns {@code names}, which must all be members, or all members if {@code names} is empty. */
+    public Set<String> members(List<String> names) {
+        List<NodeSpec> chosen = names.isEmpty()
+                ? spec.members()
+                : names.stream().map(this::member).toList();
+        return chosen.stream().map(NodeSpec::name).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** @throws OperatorException if the cluster file has no such member */
+    public NodeSpec member(String member) {
+        return spec.member(member)
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "%s has no member named \"%s\"".formatted(spec.name(), member),
+                        JoinedMembers.of(home).has(member) ? onRecord(member) : members()));
+    }
+
+    private String onRecord(String member) {
+        return "%s is a former member: add it to %s again, so that Quorate knows its address"
+                .formatted(member, document.file());
+    }
+
+    private String members() {
+        return "specify one of these members: "
+                + spec.members().stream().map(NodeSpec::name).collect(Collectors.joining(", "));
+    }
+}

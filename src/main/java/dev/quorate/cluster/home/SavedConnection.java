@@ -1,0 +1,32 @@
+package dev.quorate.cluster.home;
+
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import java.util.Optional;
+
+/**
+ * Finds the connection that was saved when a cluster was adopted. It is needed if the cluster's certificates were
+ * issued elsewhere.
+ */
+@FunctionalInterface
+public interface SavedConnection {
+
+    Optional<EtcdSettings> to(String cluster);
+
+    /** The user that the operator has named for {@code cluster}, with the password; may ask for it. */
+    default Optional<EtcdSettings.Credentials> login(String cluster) {
+        return Optional.empty();
+    }
+
+    /** @throws OperatorException if no connection was saved */
+    default EtcdSettings require(String cluster) {
+        return to(cluster)
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "there is no saved connection to " + cluster
+                                + ", and its certificates were not issued on this machine",
+                        "save a connection: connect ENDPOINTS --cacert ... --cert ... --key ..., then context save "
+                                + cluster));
+    }
+}

@@ -1,0 +1,79 @@
+package dev.quorate.cluster.node;
+
+import dev.quorate.model.spec.ServiceSpec.Account;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What a host needs before a member is installed on it.
+ *
+ * @param systemd whether the host must run systemd, and commands must run as root
+ * @param room the free space needed on its file systems
+ * @param neighbours the members whose names must resolve and that it must reach, including its own
+ * @param user a user that must already exist there; empty if the plan creates the user
+ * @param account the account that is to run etcd; created if it is missing, left unchanged if it exists
+ * @param token the cluster token: data created under another token belongs to another cluster; empty to accept any data
+ */
+public record HostNeeds(
+        boolean systemd,
+        List<Room> room,
+        List<Neighbour> neighbours,
+        Optional<String> user,
+        Optional<Account> account,
+        String token) {
+
+    /** Needs nothing but free ports. */
+    public static final HostNeeds NONE =
+            new HostNeeds(false, List.of(), List.of(), Optional.empty(), Optional.empty(), "");
+
+    /**
+     * Free space in a directory that may not exist yet.
+     *
+     * @param programs whether programs will run from there
+     */
+    public record Room(Path directory, int megabytes, boolean programs) {}
+
+    /**
+     * A member as this host must see it.
+     *
+     * @param names the names that must resolve to {@code address}
+     * @param ports the ports that must be reachable there
+     */
+    public record Neighbour(String member, List<String> names, String address, List<Integer> ports) {
+        public Neighbour {
+            names = List.copyOf(names);
+            ports = List.copyOf(ports);
+        }
+    }
+
+    /** The same needs, but with any existing data accepted: data of another cluster is moved aside. */
+    public HostNeeds whateverData() {
+        return new HostNeeds(systemd, room, neighbours, user, account, "");
+    }
+
+    /** The same needs, but with {@code other} as the room needed in its directory. */
+    public HostNeeds withRoom(Room other) {
+        List<Room> rooms = Stream.concat(
+                        room.stream().filter(each -> !each.directory().equals(other.directory())), Stream.of(other))
+                .toList();
+        return new HostNeeds(systemd, rooms, neighbours, user, account, token);
+    }
+
+    /** The same needs without the ports of {@code members}, which are known to be unreachable. */
+    public HostNeeds withoutPortsOf(Set<String> members) {
+        List<Neighbour> others = neighbours.stream()
+                .map(each -> members.contains(each.member())
+                        ? new Neighbour(each.member(), each.names(), each.address(), List.of())
+                        : each)
+                .toList();
+        return new HostNeeds(systemd, room, others, user, account, token);
+    }
+
+    public HostNeeds {
+        room = List.copyOf(room);
+        neighbours = List.copyOf(neighbours);
+    }
+}

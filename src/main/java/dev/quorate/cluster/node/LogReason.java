@@ -1,0 +1,95 @@
+package dev.quorate.cluster.node;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the reason why etcd stopped in the log of its last run. Errors of earlier runs are ignored. */
+public final class LogReason {
+
+    /** etcd reports these below the fatal level, or outside its log format, and then exits. */
+    private static final Pattern REFUSED_SETTING =
+            Pattern.compile("^flag provided but not defined: |^invalid (boolean )?value \".*\" for (flag )?-"
+                    + "|error verifying flags|failed to verify flags");
+
+    private static final Pattern GRAVE =
+            Pattern.compile("\"level\":\"(fatal|panic)\"| [CF] \\| |^panic: |" + REFUSED_SETTING.pattern());
+
+    /** What systemd or etcd writes early in a run. */
+    private static final Pattern START =
+            Pattern.compile("^Starting |etcdmain: etcd Version: |\"msg\":\"(Running: |configuring peer listeners)\"");
+
+    private static final Pattern CLEAN_EXIT = Pattern.compile("\\.service: (Deactivated successfully|Succeeded)");
+
+    /** systemd reports the step at which it could not run the program. */
+    private static final Pattern ERROR = Pattern.compile("\"error\":\"|: Failed at step |: Control process exited");
+
+    private static final Pattern FIELD = Pattern.compile("\"(msg|error)\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+
+    private static final int LAST_LINES = 50;
+
+    private LogReason() {}
+
+    /** The reason why the member of {@code node} ended, from the end of its log. */
+    public static String of(Node node) throws InterruptedException {
+        return of(node.host().services().logTail(node.service(), LAST_LINES));
+    }
+
+    /** The last fatal line or panic, shortened to its message; empty if there is none, as after a kill. */
+    public static Optional<String> fatal(Node node) throws InterruptedException {
+        return fatal(node.host().services().logTail(node.service(), LAST_LINES));
+    }
+
+    static Optional<String> fatal(List<String> lines) {
+        return last(lastRun(lines), GRAVE).map(LogReason::shorten);
+    }
+
+    /** Whether {@code reason}, a result of {@link #fatal}, says that etcd did not accept its configuration. */
+    public static boolean isRefusedSetting(String reason) {
+        return REFUSED_SETTING.matcher(reason).find();
+    }
+
+    /** The last fatal line or panic, shortened to its message; else the last line with an error, else the last line. */
+    public static String of(List<String> lines) {
+        List<String> spoken =
+                lastRun(lines).stream().filter(line -> !line.isBlank()).toList();
+        if (spoken.isEmpty()) {
+            return "its log gives no reason";
+        }
+        return shorten(last(spoken, GRAVE).or(() -> last(spoken, ERROR)).orElseGet(spoken::getLast));
+    }
+
+    /** The lines of the last run. If systemd has just restarted etcd after a failure, those of the run that failed. */
+    private static List<String> lastRun(List<String> lines) {
+        int failure = lastIndex(lines, line -> line.contains(": Failed with result "));
+        int exit = lastIndex(lines, GRAVE.asPredicate().or(CLEAN_EXIT.asPredicate()));
+        List<String> finished = failure > exit ? lines.subList(0, failure + 1) : lines;
+        int start = lastIndex(finished, START.asPredicate());
+        return finished.subList(Math.max(0, start), finished.size());
+    }
+
+    private static int lastIndex(List<String> lines, Predicate<String> wanted) {
+        int index = lines.size() - 1;
+        while (index >= 0 && !wanted.test(lines.get(index))) {
+            index--;
+        }
+        return index;
+    }
+
+    private static Optional<String> last(List<String> lines, Pattern kind) {
+        return lines.reversed().stream()
+                .filter(line -> kind.matcher(line).find())
+                .findFirst();
+    }
+
+    private static String shorten(String line) {
+        StringBuilder said = new StringBuilder();
+        Matcher field = FIELD.matcher(line);
+        while (field.find()) {
+            said.append(said.isEmpty() ? "" : ": ").append(field.group(2).replace("\\\"", "\""));
+        }
+        return said.isEmpty() ? line.strip() : said.toString();
+    }
+}

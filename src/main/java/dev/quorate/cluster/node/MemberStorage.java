@@ -1,0 +1,222 @@
+package dev.quorate.cluster.node;
+
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.FileFacts;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.kernel.plan.Change;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A directory with state of a member, and the directories that are created for it on the same file system, so that a rename
+ * moves data between them. A mount point, or the target of a link, stays where it is: only its content is moved or deleted.
+ *
+ * @param path where the directory really is
+ * @param mark a timestamp, part of the new names
+ */
+public record MemberStorage(Node node, Path path, Kind kind, String mark) {
+
+    /** How the member's path leads to the directory. */
+    public enum Kind {
+        PLAIN,
+        LINKED,
+        /** A mount point, a link to one, or a directory of a container, which may be all of its volume. The other directories are inside it. */
+        MOUNTED
+    }
+
+    private static final ShellScript MOVE = ShellScript.file("move-content", "move the data aside");
+    private static final String GIVE = "chown -hR root:root -- \"$1\" && chmod u+rwX,go= -- \"$1\"";
+    private static final Set<String> OF_THE_FILE_SYSTEM = Set.of("lost+found");
+    private static final String PARKED = ".parked-";
+    private static final String RESTORED = ".restored-";
+    private static final String COPIED = ".copy-";
+    private static final String STARTED_EMPTY = "started-without-data";
+
+    /** The data directory of {@code node}, then that of its write-ahead log if it is elsewhere. */
+    public static List<MemberStorage> of(Node node, String mark) throws InterruptedException {
+        List<MemberStorage> directories = new ArrayList<>();
+        for (Path path : node.stateDirectories()) {
+            Path real = real(node.host(), path);
+            boolean mounted = node.isContainer()
+                    || node.host()
+                            .run(ShellCommand.reads("mountpoint", "-q", real))
+                            .succeeded();
+            Kind unmounted = real.equals(path) ? Kind.PLAIN : Kind.LINKED;
+            directories.add(new MemberStorage(node, real, mounted ? Kind.MOUNTED : unmounted, mark));
+        }
+        return directories;
+    }
+
+    /** A file or a directory of the member that is known to be neither a mount point nor a link to follow. */
+    public static MemberStorage plain(Node node, Path path, String mark) {
+        return new MemberStorage(node, path, Kind.PLAIN, mark);
+    }
+
+    /** Those of {@link #of} that have state. */
+    public static List<MemberStorage> filled(Node node, String mark) throws InterruptedException {
+        List<MemberStorage> filled = new ArrayList<>();
+        for (MemberStorage storage : of(node, mark)) {
+            if (!storage.state().isEmpty()) {
+                filled.add(storage);
+            }
+        }
+        return filled;
+    }
+
+    /** The directory that {@code path} leads to: next to a symbolic link, there may be another file system. */
+    private static Path real(Host host, Path path) throws InterruptedException {
+        Optional<FileFacts> facts = host.files().stat(path);
+        if (facts.filter(found -> found.kind() == FileFacts.Kind.LINK).isEmpty()) {
+            return path;
+        }
+        CommandResult target = host.run(ShellCommand.reads("readlink", "-m", "--", path));
+        return Path.of(target.orThrow().text().strip());
+    }
+
+    /** Where the old data is moved. */
+    public Path parked() {
+        return beside(PARKED);
+    }
+
+    /** Where the new data is until it takes the place of the old. */
+    public Path staged() {
+        return beside(RESTORED);
+    }
+
+    /** Where the data is copied to, to be read by etcd. */
+    public Path copied() {
+        return beside(COPIED);
+    }
+
+    private Path beside(String sign) {
+        return kind == Kind.MOUNTED ? path.resolve(sign + mark) : path.resolveSibling(path.getFileName() + sign + mark);
+    }
+
+    /** The entries that are state of the member. */
+    public List<String> state() throws InterruptedException {
+        return node.host().files().list(path).stream()
+                .filter(MemberStorage::isState)
+                .toList();
+    }
+
+    /** The changes of {@link #park}, as a plan shows them. */
+    public List<Change> parkingChanges() {
+        String move = kind == Kind.PLAIN
+                ? "rename " + path + " to " + parked()
+                : "move the contents of " + path + " to " + parked();
+        Change kept = new Change.KeepingChange(move, "old data", parked());
+        return node.owner().isPresent()
+                ? List.of(kept, Change.of("chown -R root:root " + parked() + ", so that only root can read it"))
+                : List.of(kept);
+    }
+
+    /**
+     * Moves the state aside, where only root can read it: its owner may be removed later, and the next account with the same
+     * id would own it. Files of the user who runs the console keep their owner.
+     */
+    public void park() throws InterruptedException {
+        if (kind == Kind.PLAIN) {
+            node.host().files().rename(path, parked());
+        } else {
+            Object[] words =
+                    Stream.concat(Stream.of(path, parked()), state().stream()).toArray();
+            node.host().run(MOVE.changes(words)).orThrow();
+        }
+        if (node.owner().isPresent()) {
+            node.host().run(giving(parked())).orThrow();
+        }
+    }
+
+    public static ShellCommand giving(Path parked) {
+        return ShellCommand.changes("sh", "-c", GIVE, "give", parked);
+    }
+
+    /** What to tell the operator after {@link #park}. */
+    public String parkingNote() {
+        return "%s%s was moved to %s%s"
+                .formatted(
+                        kind == Kind.PLAIN ? "" : "everything in ",
+                        path,
+                        parked(),
+                        node.owner().isPresent() ? ", which only root can read" : "");
+    }
+
+    /** Creates {@link #staged}, empty. */
+    public void stage() throws InterruptedException {
+        node.host().files().delete(staged());
+        node.host().files().makeDirectory(staged(), FileAccess.PRIVATE_DIRECTORY);
+    }
+
+    /** Moves the state aside entry by entry, so that {@link #swapIn} can be continued after any interruption. */
+    public void clearForSwap() throws InterruptedException {
+        moveAside(state());
+    }
+
+    /** Moves the entries of {@code restored}, a directory in {@link #staged}, to the member's directory. */
+    public void swapIn(Path restored) throws InterruptedException {
+        List<String> entries = node.host().files().list(restored);
+        moveAside(state().stream().filter(entries::contains).toList());
+        NodeDirectory wanted = NodeDirectory.own(path, node.access(FileAccess.PRIVATE_DIRECTORY));
+        if (!node.adopted()
+                || node.host()
+                        .files()
+                        .stat(path)
+                        .filter(wanted.asShared()::accepts)
+                        .isEmpty()) {
+            node.host().files().makeDirectory(path, wanted.access());
+        }
+        move(entries, restored, path);
+    }
+
+    /**
+     * If the host restarted after an interruption, its member was started without data and has written some again, which
+     * must not mix with the old.
+     */
+    private void moveAside(List<String> old) throws InterruptedException {
+        if (old.isEmpty()) {
+            return;
+        }
+        boolean again = node.host().files().list(parked()).stream().anyMatch(old::contains);
+        Path target = again ? parked().resolve(STARTED_EMPTY) : parked();
+        node.host().files().makeDirectory(target, FileAccess.PRIVATE_DIRECTORY);
+        move(old, path, target);
+    }
+
+    private void move(List<String> names, Path from, Path to) throws InterruptedException {
+        for (String name : names) {
+            node.host().files().rename(from.resolve(name), to.resolve(name));
+        }
+    }
+
+    /** What {@link #purge} deletes. Data that was moved aside earlier is not part of it. */
+    public List<Path> purged() throws InterruptedException {
+        if (kind == Kind.PLAIN) {
+            return node.host().files().stat(path).isPresent() ? List.of(path) : List.of();
+        }
+        return state().stream().map(path::resolve).toList();
+    }
+
+    public void purge() throws InterruptedException {
+        for (Path each : purged()) {
+            node.host().run(ShellCommand.changes("rm", "-rf", "--", each)).orThrow();
+        }
+    }
+
+    /** Whether {@code name} is that of something that was moved aside. */
+    public static boolean isParked(String name) {
+        return name.contains(PARKED);
+    }
+
+    /** Whether {@code name}, an entry of the directory, is state of the member. */
+    public static boolean isState(String name) {
+        return !OF_THE_FILE_SYSTEM.contains(name)
+                && Stream.of(PARKED, RESTORED, COPIED).noneMatch(name::startsWith);
+    }
+}

@@ -1,0 +1,165 @@
+package dev.quorate.cluster.node;
+
+import dev.quorate.adapter.remote.ContainerName;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.FileAccess.Owner;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.adapter.remote.StaticPods;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.cluster.binary.InstalledEtcd;
+import dev.quorate.format.datadir.DataDirectories;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.model.nodeconfig.ConfigurationForm;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.RenderedFile;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The wanted state of a member on its host.
+ *
+ * @param name the member's name
+ * @param service the service that runs it
+ * @param program the etcd it runs
+ * @param owner the owner of its files; empty for the user who runs the console
+ * @param joined whether the cluster already relies on the data of this member, so that it must not start without it
+ * @param formerName its name until it is restarted; the same as {@code name} unless it is being renamed
+ * @param adopted whether somebody else installed it, so that each of its existing files is an {@link AdoptedFile}
+ */
+public record Node(
+        String name,
+        Host host,
+        String service,
+        InstalledEtcd program,
+        Configuration configuration,
+        Optional<Owner> owner,
+        boolean joined,
+        String formerName,
+        boolean adopted) {
+    private static final int HOSTS_AT_ONCE = 16;
+
+    /** A member that keeps its name. */
+    public Node(
+            String name,
+            Host host,
+            String service,
+            InstalledEtcd program,
+            Configuration configuration,
+            Optional<Owner> owner,
+            boolean joined) {
+        this(name, host, service, program, configuration, owner, joined, name, false);
+    }
+
+    /** Whether {@code listed}, a name in the member list, means this member. */
+    public boolean isCalled(String listed) {
+        return listed.equals(name) || listed.equals(formerName);
+    }
+
+    /** The name that the cluster has for it in {@code state}. */
+    public String nameIn(ClusterState state) {
+        return state.members().stream()
+                .map(MemberState::name)
+                .filter(this::isCalled)
+                .findFirst()
+                .orElse(name);
+    }
+
+    /** How the member is configured. */
+    public record Configuration(ConfigurationForm form, Path file, NodeSettings settings) {
+
+        /** The whole command line that starts {@code program} with this configuration. */
+        public List<String> command(InstalledEtcd program) {
+            List<String> arguments = form.arguments(settings, program.version(), file);
+            return Stream.concat(Stream.of(program.etcd().toString()), arguments.stream())
+                    .toList();
+        }
+    }
+
+    /** The same member with another program. */
+    public Node running(InstalledEtcd newProgram) {
+        return new Node(name, host, service, newProgram, configuration, owner, joined, formerName, adopted);
+    }
+
+    /** The state of the service of each of {@code nodes}, in their order. Several hosts are asked at the same time. */
+    public static List<State> states(List<Node> nodes) throws InterruptedException {
+        return new ParallelWork(HOSTS_AT_ONCE).all(nodes, Node::state);
+    }
+
+    /** The state of its service. */
+    public State state() throws InterruptedException {
+        return status().state();
+    }
+
+    /** The state and the process of its service. */
+    public ServiceStatus status() throws InterruptedException {
+        return host.services().status(service);
+    }
+
+    /** Whether its service is a unit of systemd, not a process of this machine. */
+    public boolean hasUnit() {
+        return service.endsWith(".service");
+    }
+
+    /** Whether its service is a static pod. */
+    public boolean isPod() {
+        return StaticPods.isPod(service);
+    }
+
+    /** Its container; empty if its service is of another kind. */
+    public Optional<ContainerName> container() {
+        return ContainerName.ofService(service);
+    }
+
+    public boolean isContainer() {
+        return container().isPresent();
+    }
+
+    public NodeSettings settings() {
+        return configuration.settings();
+    }
+
+    public Path dataDirectory() {
+        return settings()
+                .path(Setting.DATA_DIR)
+                .orElseThrow(() -> new IllegalStateException(name + " has no data-dir"));
+    }
+
+    /** The directories with etcd's state: the data directory, and that of the write-ahead log if it is elsewhere. */
+    public List<Path> stateDirectories() {
+        Path data = dataDirectory();
+        Optional<Path> log = settings().path(Setting.WAL_DIR).filter(path -> !path.startsWith(data));
+        return Stream.concat(Stream.of(data), log.stream()).toList();
+    }
+
+    /** The directory that etcd creates in its data directory when it starts for the first time. */
+    public Path data() {
+        return dataDirectory().resolve("member");
+    }
+
+    /** The directory of its write-ahead log. */
+    public Path logDirectory() {
+        return settings().path(Setting.WAL_DIR).orElseGet(() -> data().resolve("wal"));
+    }
+
+    /** Reads its data on its host; empty if it has none. See {@link DataDirectories#read(Path, Path)}. */
+    public Optional<DataDirectory> readData() throws InterruptedException {
+        return DataDirectories.on(host).read(dataDirectory(), logDirectory());
+    }
+
+    public RenderedFile configurationFile() {
+        String content = configuration.form().render(settings(), program.version());
+        return new RenderedFile(configuration.file(), content, access(FileAccess.PUBLIC));
+    }
+
+    /** {@code access}, with the node's owner. */
+    public FileAccess access(FileAccess access) {
+        return access.withOwner(owner);
+    }
+}

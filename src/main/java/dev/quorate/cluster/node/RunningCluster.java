@@ -1,0 +1,178 @@
+package dev.quorate.cluster.node;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.time.Polling;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.ProbeTimeouts;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * A cluster that keeps serving while its members are changed one by one.
+ *
+ * @param patience how long to wait for a member to take part
+ */
+public record RunningCluster(String name, EtcdClientFactory clients, EtcdSettings settings, Polling patience) {
+
+    private static final Set<Refusal> NOT_NOW = EnumSet.of(Refusal.MEMBERS_NOT_CONNECTED, Refusal.NO_MEMBER);
+
+    /** Members that have not answered within this time are reported as unreachable. */
+    public static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
+
+    private static final int MOST_ATTEMPTS = 3;
+    private static final Duration TO_APPLY = Duration.ofSeconds(2);
+
+    public RunningCluster with(Polling newPatience) {
+        return new RunningCluster(name, clients, settings, newPatience);
+    }
+
+    /** The same cluster, reached at {@code endpoints} only. */
+    public RunningCluster at(List<Endpoint> endpoints) {
+        return new RunningCluster(name, clients, settings.withEndpoints(endpoints), patience);
+    }
+
+    public EtcdClient connect() {
+        return clients.connect(settings);
+    }
+
+    /**
+     * Changes the membership as soon as a leader answers and etcd accepts the change; fails if that takes longer than the
+     * patience allows. A change that reaches a follower of a leader that has just died would end in doubt.
+     *
+     * @param change must be safe to repeat
+     */
+    public void change(EtcdClient client, Runnable change) throws InterruptedException {
+        if (!patience.until(() -> isLed(client) && isTaken(change))) {
+            change.run();
+        }
+    }
+
+    /**
+     * Waits a moment until every endpoint that answers lists the members as {@code changed} expects. etcd acknowledges a change
+     * when the member asked has applied it, and the next question may reach another one.
+     */
+    public void awaitKnown(EtcdClient client, Predicate<List<Member>> changed) throws InterruptedException {
+        Function<Endpoint, List<Member>> list =
+                endpoint -> client.at(endpoint).membership().list(false).members();
+        new Polling(patience.pause(), TO_APPLY, TO_APPLY.dividedBy(10))
+                .until(() -> EndpointQuery.ask(client.endpoints(), TO_APPLY, list).stream()
+                        .flatMap(reply -> reply.value().stream())
+                        .allMatch(changed));
+    }
+
+    /** The members as the leader knows them or, during an election, as the member asked does. */
+    public static List<Member> members(EtcdClient client) {
+        return client.membership().list(isLed(client)).members();
+    }
+
+    /** Whether one of the endpoints is the leader now. */
+    public static boolean isLed(EtcdClient client) {
+        return leader(client).isPresent();
+    }
+
+    /** The endpoint that is the leader now, if one is. */
+    public static Optional<Endpoint> leader(EtcdClient client) {
+        return client.endpoints().stream()
+                .filter(endpoint -> leads(client, endpoint))
+                .findFirst();
+    }
+
+    private static boolean leads(EtcdClient client, Endpoint endpoint) {
+        try {
+            EndpointStatus status = client.maintenance().status(endpoint);
+            return status.leader() == status.header().memberId();
+        } catch (OperatorException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Makes a membership change that is safe to repeat, and repeats it if there is no answer. Raft drops such a change without
+     * an error while the leader changes, or has not applied the one before.
+     */
+    public static void send(Runnable change) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                change.run();
+                return;
+            } catch (OperatorException e) {
+                if (attempt == MOST_ATTEMPTS || e.failure().refusal() != Refusal.IN_DOUBT) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Makes {@code change}. Returns false if etcd refuses it now, but may accept it a moment later. */
+    private static boolean isTaken(Runnable change) {
+        try {
+            send(change);
+            return true;
+        } catch (OperatorException e) {
+            if (NOT_NOW.contains(e.failure().refusal())) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** The current state of the cluster. */
+    public ClusterState look() throws InterruptedException {
+        try (EtcdClient client = connect()) {
+            return look(client);
+        }
+    }
+
+    /**
+     * The current state of the cluster that {@code client} is connected to.
+     *
+     * @throws OperatorException if no member reports the state of the cluster
+     */
+    public static ClusterState look(EtcdClient client) throws InterruptedException {
+        return stateOf(ClusterProbe.look(client, LONGEST_LOOK));
+    }
+
+    /** Like {@link #look(EtcdClient)}, but waits some seconds if the members are electing a leader. */
+    public ClusterState afterElection(EtcdClient client) throws InterruptedException {
+        ClusterState state =
+                stateOf(ClusterProbe.afterElection(client, ProbeTimeouts.of(LONGEST_LOOK), patience.pause()));
+        if (!state.electing()) {
+            return state;
+        }
+        // A probe that waits for a dead leader outlasts the election, and reports the answers from its beginning.
+        patience.pause().sleep(patience.interval());
+        return look(client);
+    }
+
+    private static ClusterState stateOf(ProbeResult result) {
+        return switch (result) {
+            case ClusterState state -> state;
+            case ProbeResult.Nothing nothing -> throw noMemberAnswers(nothing);
+        };
+    }
+
+    private static OperatorException noMemberAnswers(ProbeResult.Nothing nothing) {
+        return nothing.refusal()
+                .map(OperatorException::new)
+                .orElseGet(() -> OperatorException.of(
+                        ExitCode.BAD_CONNECTION,
+                        "no member responded with the state of the cluster",
+                        "run 'status' to see the error for each endpoint"));
+    }
+}

@@ -1,0 +1,58 @@
+package dev.quorate.cluster.records;
+
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Brings a home up to date with what the consoles of other operators have recorded on the hosts. */
+public final class LearnedRecord {
+    private LearnedRecord() {}
+
+    /** The newest record here or on {@code nodes}. Hosts that fail are skipped: the record is needed most when some do. */
+    public static Optional<ClusterRecord> newest(KnownCluster cluster, List<Node> nodes) throws InterruptedException {
+        List<Optional<ClusterRecord>> found = new ParallelWork(Math.max(1, nodes.size())).all(nodes, LearnedRecord::on);
+        return Stream.concat(Stream.of(RecordCopies.in(cluster.home().identity())), found.stream())
+                .flatMap(Optional::stream)
+                .filter(record -> record.token().equals(cluster.spec().token()))
+                .max(ClusterRecord.BY_AGE);
+    }
+
+    private static Optional<ClusterRecord> on(Node node) throws InterruptedException {
+        try {
+            return RecordCopies.on(node);
+        } catch (OperatorException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Keeps {@code record} if it is newer than this home's. The members that it leaves out are then still to join. */
+    public static void keep(KnownCluster cluster, ClusterRecord record) {
+        ClusterDirectory home = cluster.home();
+        Optional<ClusterRecord> own = RecordCopies.in(home.identity());
+        if (own.filter(known -> ClusterRecord.BY_AGE.compare(known, record) >= 0)
+                .isPresent()) {
+            return;
+        }
+        JoinedMembers joined = JoinedMembers.of(home);
+        List<NodeSpec> members = cluster.spec().members().stream()
+                .filter(member -> record.members().containsValue(member.name())
+                        || (joined.has(member.name()) && !record.outsiders().contains(member.name())))
+                .toList();
+        if (!members.isEmpty()) {
+            JoinedMembers.keep(home, cluster.spec().withMembers(members));
+        }
+        if (own.filter(known -> known.since().equals(record.since())).isEmpty()) {
+            RevisionRecord.write(home, record.revision(), record.since());
+        }
+        RecordCopies.write(record, home.identity());
+    }
+}

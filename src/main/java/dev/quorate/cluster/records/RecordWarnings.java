@@ -1,0 +1,84 @@
+package dev.quorate.cluster.records;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.session.Session;
+import dev.quorate.session.Sessions;
+import dev.quorate.session.SettingName;
+import dev.quorate.session.StateDirectory;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.SizeLog;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+
+/** What the records of this machine say against the cluster in use, although it may look healthy. */
+public record RecordWarnings(StateDirectory home, Sessions sessions, SizeLog sizes, Clock clock) {
+
+    /** Says so if a recovery was begun on this machine and is not complete. */
+    public Optional<String> unfinishedRecovery() {
+        return cluster()
+                .filter(ClusterDirectory::hasInterruptedRecovery)
+                .map(_ -> "warning: a recovery of this cluster has not finished. To continue it, run recover");
+    }
+
+    /**
+     * Says so if a cluster that was built or adopted here had a higher revision than {@code header} has, as before its members lost their data.
+     *
+     * @param asked see {@link SeenRevision#above}
+     */
+    public Optional<String> fallenRevision(ResponseHeader header, Instant asked) {
+        return highestRevision(header, asked)
+                .filter(earlier -> earlier.isLostAt(header.revision()))
+                .map(earlier -> ("warning: the revision is %d, but it was %d earlier, so data may have been lost. To"
+                                + " investigate, run recover")
+                        .formatted(header.revision(), earlier.revision()));
+    }
+
+    /** The highest revision on record for the cluster of {@code header}; empty unless it was built or adopted here. */
+    public Optional<RevisionRecord> highestRevision(ResponseHeader header, Instant asked) {
+        return cluster()
+                .flatMap(known -> RevisionRecord.of(known)
+                        .map(record -> new SeenRevision(known)
+                                .above(header, asked)
+                                .orElseGet(() -> record.highest(sizes.of(header.clusterId()), clock.instant()))));
+    }
+
+    /** Like {@link #fallenRevision}, but for any saved context. Records the revision if it is the highest so far. */
+    public Optional<String> noteRevision(ResponseHeader header, Instant asked) {
+        Optional<SeenRevision> seen = cluster().map(known -> new SeenRevision(known));
+        Optional<String> warning = fallenRevision(header, asked)
+                .or(() -> seen.flatMap(record -> record.above(header, asked))
+                        .map(earlier ->
+                                ("warning: the revision is %d, but it was %d earlier, so data may have been lost. If this"
+                                                + " is expected, delete %s")
+                                        .formatted(header.revision(), earlier.revision(), earlier.file())));
+        seen.filter(_ -> warning.isEmpty()).ifPresent(record -> record.raiseTo(header));
+        return warning;
+    }
+
+    /** Says so if members of {@code state} were left behind by a recovery. */
+    public Optional<String> retired(ClusterState state) {
+        return state.members().stream()
+                .flatMap(member -> member
+                        .endpoint()
+                        .flatMap(endpoint -> member.status().flatMap(status -> retired(endpoint, status.header())))
+                        .stream())
+                .findFirst();
+    }
+
+    /** Says so if the member that has sent {@code header} from {@code endpoint} was left behind by a recovery. */
+    public Optional<String> retired(Endpoint endpoint, ResponseHeader header) {
+        return new RecordedRetirements(home).refusal(endpoint, header).map(Failure::what);
+    }
+
+    /** Empty if the line names endpoints, which may be those of another cluster. */
+    public Optional<ClusterDirectory> cluster() {
+        Session session = sessions.current();
+        return session.cluster()
+                .filter(_ -> session.layers().line().find(SettingName.ENDPOINTS).isEmpty())
+                .map(name -> new ClusterDirectory(home.cluster(name)));
+    }
+}

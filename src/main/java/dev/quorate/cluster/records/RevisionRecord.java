@@ -1,0 +1,86 @@
+package dev.quorate.cluster.records;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.session.health.SizeLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Records when a cluster got its present data: when it was created, adopted or recovered. From then on its revision only
+ * rises. Revisions that were seen earlier say nothing, as a cluster that is built again from the same file has the same ID.
+ *
+ * @param revision that the cluster had at least at {@code time}
+ * @param exact whether its leader has reported that revision, so that any lower one is a loss
+ */
+public record RevisionRecord(Path file, Instant time, long revision, boolean exact) {
+    public RevisionRecord(Path file, Instant time, long revision) {
+        this(file, time, revision, false);
+    }
+
+    /** Whether a cluster that has the revision {@code now} has lost writes since. */
+    public boolean isLostAt(long now) {
+        return exact ? now < revision : isFarLess(now, revision);
+    }
+
+    /** Records that the cluster has new data now. */
+    public static void write(ClusterDirectory home, long revision) {
+        try {
+            AtomicFile.write(home.revision(), revision + "\n");
+        } catch (IOException e) {
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + home.revision()), e);
+        }
+    }
+
+    /** Records that the cluster got its data at {@code time}. */
+    static void write(ClusterDirectory home, long revision, Instant time) {
+        write(home, revision);
+        try {
+            Files.setLastModifiedTime(home.revision(), FileTime.from(time));
+        } catch (IOException e) {
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + home.revision()), e);
+        }
+    }
+
+    /** Empty if there is none, or if it is damaged. */
+    public static Optional<RevisionRecord> of(ClusterDirectory home) {
+        return in(home.revision());
+    }
+
+    static Optional<RevisionRecord> in(Path file) {
+        try {
+            return Optional.of(new RevisionRecord(
+                    file,
+                    Files.getLastModifiedTime(file).toInstant(),
+                    Long.parseLong(Files.readString(file).strip())));
+        } catch (IOException | NumberFormatException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether most of the history is gone. A smaller loss may be that of a restore, which somebody has decided on. */
+    public static boolean isFarLess(long revision, long earlier) {
+        return revision < earlier - revision;
+    }
+
+    /** The highest revision that is known between this record and {@code end}, and its time. */
+    public RevisionRecord highest(List<SizeLog.Entry> seen, Instant end) {
+        // The times of entries are rounded down to seconds.
+        return seen.stream()
+                .filter(entry -> entry.time().plusSeconds(1).isAfter(time)
+                        && entry.time().plusSeconds(1).isBefore(end))
+                .filter(entry -> entry.revision() > revision)
+                .max(Comparator.comparingLong(SizeLog.Entry::revision))
+                .map(entry -> new RevisionRecord(file, entry.time(), entry.revision()))
+                .orElse(this);
+    }
+}

@@ -1,0 +1,164 @@
+package dev.quorate.diagnosis.advice;
+
+import dev.quorate.kernel.output.Tree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One recommended step.
+ *
+ * @param members the members that it is about
+ * @param arguments the values of the numbered placeholders of {@code action}
+ * @param preconditions empty if it can be done now
+ * @param further whether it follows the advice before it, and is not an alternative to that advice
+ */
+public record Advice(
+        Action action,
+        List<String> members,
+        List<String> arguments,
+        AdviceTarget target,
+        Loss loss,
+        List<Precondition> preconditions,
+        boolean further) {
+
+    public Advice {
+        members = List.copyOf(members);
+        arguments = List.copyOf(arguments);
+        preconditions = List.copyOf(preconditions);
+    }
+
+    /** Advice that loses nothing and can be followed now. */
+    public static Advice of(Action action, AdviceTarget target, List<String> members, String... arguments) {
+        return new Advice(action, members, List.of(arguments), target, Loss.NONE, List.of(), false);
+    }
+
+    public Advice losing(Loss lost) {
+        return new Advice(action, members, arguments, target, lost, preconditions, further);
+    }
+
+    public Advice onlyIf(Precondition.Kind kind) {
+        return onlyIf(new Precondition(kind, List.of()));
+    }
+
+    /** Adds a precondition about the members {@code about}, unless there are none. */
+    public Advice onlyIf(Precondition.Kind kind, List<String> about) {
+        return about.isEmpty() ? this : onlyIf(new Precondition(kind, about));
+    }
+
+    private Advice onlyIf(Precondition precondition) {
+        List<Precondition> all =
+                Stream.concat(preconditions.stream(), Stream.of(precondition)).toList();
+        return new Advice(action, members, arguments, target, loss, all, further);
+    }
+
+    /** The same advice, as a further step or as an alternative. */
+    public Advice further(boolean follows) {
+        return new Advice(action, members, arguments, target, loss, preconditions, follows);
+    }
+
+    /** Makes each of {@code steps} follow the one before it, and removes repetitions. */
+    public static List<Advice> inOrder(List<Advice> steps) {
+        List<Advice> distinct = new ArrayList<>();
+        for (Advice step : steps) {
+            if (distinct.stream().noneMatch(step::repeats)) {
+                distinct.add(step.further(!distinct.isEmpty()));
+            }
+        }
+        return List.copyOf(distinct);
+    }
+
+    /** Whether the operator would do the same for both. */
+    public boolean repeats(Advice other) {
+        if (action.isManual()) {
+            return action == other.action && members.equals(other.members);
+        }
+        return new AdviceText(this).ownCommand().equals(new AdviceText(other).ownCommand());
+    }
+
+    /** The same advice, under the preconditions of {@code other} as well. */
+    public Advice onlyIfAlso(Advice other) {
+        Advice guarded = this;
+        for (Precondition precondition : other.preconditions) {
+            guarded = guarded.onlyIf(precondition);
+        }
+        return guarded;
+    }
+
+    public boolean conditional() {
+        return !preconditions.isEmpty();
+    }
+
+    /** Whether the cluster must be adopted before the action can be taken. */
+    boolean needsAdoption() {
+        return target.adoption().isPresent()
+                && !action.isManual()
+                && (action.needsClusterFile() || !target.connected());
+    }
+
+    /** The command to run; empty if a person must act. */
+    public String command() {
+        return new AdviceText(this).command();
+    }
+
+    /** The command of another program, for a shell; empty if there is none. */
+    public String shell() {
+        return new AdviceText(this).shell();
+    }
+
+    /** The variables that etcd must be started with, as shell assignments. */
+    public List<String> settings() {
+        return action == Action.START_AS_JOINING ? arguments : List.of();
+    }
+
+    /** When it applies, what it does and what it loses. */
+    public String effect() {
+        return new AdviceText(this).effect();
+    }
+
+    /** The command, or else what a person must do. */
+    public String instruction() {
+        return action.isManual() ? effect() : command();
+    }
+
+    /** The command with its effect. */
+    public String text() {
+        return action.isManual() ? effect() : command() + " (" + effect() + ")";
+    }
+
+    public Tree tree() {
+        Tree.Builder lost = Tree.fields()
+                .put("kind", loss.kind().id())
+                .put("writes", loss.writes())
+                .putUnlessZero("after_revision", loss.keptRevision());
+        loss.since().ifPresent(time -> lost.put("since", time.toString()));
+        Tree.Builder fields = Tree.fields()
+                .put("command", command())
+                .put("effect", effect())
+                .put("further", further)
+                .put("action", needsAdoption() ? "adopt" : action.id())
+                .put("members", names(members))
+                .put("loss", lost.build())
+                .put(
+                        "preconditions",
+                        Tree.array(preconditions.stream().map(Advice::tree).toList()));
+        if (!shell().isEmpty()) {
+            fields.put("shell", shell());
+        }
+        if (!settings().isEmpty()) {
+            fields.put("settings", names(settings()));
+        }
+        return fields.build();
+    }
+
+    private static Tree tree(Precondition precondition) {
+        return Tree.fields()
+                .put("kind", precondition.kind().id())
+                .put("members", names(precondition.members()))
+                .build();
+    }
+
+    private static Tree names(List<String> members) {
+        return Tree.array(members.stream().map(Tree::of).toList());
+    }
+}

@@ -1,0 +1,18 @@
+package dev.quorate.diagnosis.advice;
+
+import java.util.Optional;
+
+/**
+ * How commands refer to the cluster that advice is about. Each text is empty, or begins with a space.
+ *
+ * @param scope for commands that take the cluster as an argument
+ * @param context for all other commands
+ * @param adoption the arguments of {@code cluster adopt}; empty if the cluster has a cluster file
+ * @param connected false if only SSH reaches the cluster, so that every command needs the cluster file first
+ */
+public record AdviceTarget(String scope, String context, Optional<String> adoption, boolean connected) {
+    /** A cluster that commands reach with {@code flags}. */
+    public static AdviceTarget of(String flags) {
+        return new AdviceTarget(flags, flags, Optional.empty(), true);
+    }
+}

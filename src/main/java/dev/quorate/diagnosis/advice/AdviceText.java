@@ -1,0 +1,106 @@
+package dev.quorate.diagnosis.advice;
+
+import dev.quorate.kernel.output.Quoting;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Turns advice into words. The texts of actions, losses and preconditions have these placeholders:
+ *
+ * <ul>
+ *   <li>{@code {members}}: all members; {@code {member}}: the first one, as a word of a command
+ *   <li>{@code {hosts}}: all members, as the value of {@code --hosts}
+ *   <li>{@code {scope}}, {@code {context}}: see {@link AdviceTarget}; {@code {self}}: whichever of them {@code recover} needs
+ *   <li>{@code {loss}}: what is lost
+ *   <li>{@code {0}}, {@code {1}}, {@code {2}}: the arguments; empty if there are fewer
+ * </ul>
+ */
+public record AdviceText(Advice advice) {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** A time as all parts of a diagnosis show it. */
+    public static String time(Instant time) {
+        return TIME.format(time);
+    }
+
+    String command() {
+        return advice.needsAdoption()
+                ? "cluster adopt" + advice.target().adoption().orElseThrow()
+                : ownCommand();
+    }
+
+    /** The command of the action, even if the cluster must be adopted first. */
+    String ownCommand() {
+        return fill(advice.action().command(), advice.members());
+    }
+
+    String shell() {
+        return fill(advice.action().shell(), advice.members());
+    }
+
+    String effect() {
+        return advice.conditional() ? condition() + ": " + outcome() : outcome();
+    }
+
+    /** What the action does and loses. */
+    public String outcome() {
+        String effect = fill(advice.action().effect(), advice.members());
+        return advice.needsAdoption()
+                ? "creates the cluster file that the next step requires; the next step is '%s': %s"
+                        .formatted(ownCommand(), effect)
+                : effect;
+    }
+
+    /** What must be confirmed, for advice that has preconditions. */
+    public String condition() {
+        return advice.preconditions().stream()
+                .map(precondition -> fill(precondition.kind().text(), precondition.members()))
+                .collect(Collectors.joining(" and ", "only if ", ""));
+    }
+
+    private String loss() {
+        Loss loss = advice.loss();
+        String text = fill(loss.kind().text(), advice.members());
+        String revision = "after revision " + loss.keptRevision();
+        if (loss.since().isPresent()) {
+            return "%s (at most the writes since %s%s)"
+                    .formatted(text, time(loss.since().get()), loss.keptRevision() == 0 ? "" : ", " + revision);
+        }
+        return loss.keptRevision() == 0 ? text : text + " (at most the writes " + revision + ")";
+    }
+
+    /** Values are not searched for placeholders, because they can come from outside. */
+    private String fill(String template, List<String> members) {
+        String text = members.size() == 1
+                ? template.replace("hosts of {members} are", "host of {members} is")
+                        .replace("hosts of {members}", "host of {members}")
+                : template;
+        return PLACEHOLDER.matcher(text).replaceAll(found -> Matcher.quoteReplacement(value(found.group(1), members)));
+    }
+
+    private String value(String placeholder, List<String> members) {
+        AdviceTarget target = advice.target();
+        return switch (placeholder) {
+            case "members" -> String.join(", ", members);
+            case "member" -> Quoting.of(members.getFirst());
+            case "hosts" -> Quoting.of(String.join(",", members));
+            case "scope" -> target.scope();
+            case "context" -> target.context();
+            case "self" -> target.adoption().isPresent() ? target.context() : target.scope();
+            case "loss" -> loss();
+            default -> argument(Integer.parseInt(placeholder));
+        };
+    }
+
+    private String argument(int index) {
+        return index < advice.arguments().size() ? advice.arguments().get(index) : "";
+    }
+}

@@ -1,0 +1,54 @@
+package dev.quorate.diagnosis.advice;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Something that Quorate cannot check, and that a person must confirm before an action. */
+public record Precondition(Kind kind, List<String> members) {
+    public Precondition {
+        members = List.copyOf(members);
+    }
+
+    /** What must be confirmed. The names are stable, because they appear in JSON. */
+    public enum Kind {
+        HOSTS_GONE("the hosts of {members} are permanently lost", Action.START_HOSTS),
+        LOG_GONE("the write-ahead log of {members} is permanently lost", Action.MOUNT_LOG),
+        MEMBER_GONE("{members} will never be started again", Action.START_ETCD),
+        DATA_UNUSABLE(
+                "the data of {members} is lost or unusable (etcd then logs, for example, \"has already been bootstrapped\" or \"cluster ID mismatch\")",
+                Action.START_ETCD),
+        RESTORE_WANTED("the members' current data is lost or no longer wanted", null),
+        RUN_BY_K3S("k3s or RKE2 runs the members", null),
+        RUN_BY_TALOS("Talos runs the members", null),
+        PASSWORD_LOST("the root password is lost", null),
+        DELETED_BY_MISTAKE("the deletion was a mistake", null),
+        RESET_ON_PURPOSE("the data was reset on purpose", null),
+        CREATION_INTERRUPTED("the data was left by an interrupted cluster up", null),
+        RECOVERY_WANTED("you still want the recovery", null),
+        RECOVERY_UNWANTED("you no longer want the recovery", null),
+        CAUSE_FIXED("the cause of its failure is fixed", null);
+
+        private final String text;
+        private final @Nullable Action otherwise;
+
+        Kind(String text, @Nullable Action otherwise) {
+            this.text = text;
+            this.otherwise = otherwise;
+        }
+
+        public String id() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        String text() {
+            return text;
+        }
+
+        /** The action that loses nothing and helps if the precondition is false. */
+        Optional<Action> otherwise() {
+            return Optional.ofNullable(otherwise);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.diagnosis.evidence.UnknownCluster;
+import java.util.Optional;
+
+/**
+ * The cluster to assess.
+ *
+ * @param name of the cluster, or its first endpoint
+ * @param scope see {@link ClusterEvidence#scope}
+ * @param known its cluster file, or what was found on its hosts; empty if only endpoints are known
+ * @param client empty if this machine has nothing to connect with
+ * @param obstacle why there is no client
+ * @param settings of the client, else those of the session
+ * @param unknown empty if it has a cluster file
+ */
+public record AssessedCluster(
+        String name,
+        String scope,
+        Optional<KnownCluster> known,
+        Optional<EtcdClient> client,
+        Optional<Failure> obstacle,
+        EtcdSettings settings,
+        Optional<UnknownCluster> unknown) {
+
+    /** Its state directory; empty if it has no cluster file. */
+    Optional<ClusterDirectory> home() {
+        return unknown.isPresent() ? Optional.empty() : known.map(KnownCluster::home);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.FailedRepair;
+import dev.quorate.diagnosis.evidence.LocalRecords;
+import dev.quorate.diagnosis.evidence.RestorableSnapshot;
+import dev.quorate.diagnosis.rules.Assessment;
+import dev.quorate.diagnosis.rules.DiagnosisRules;
+import dev.quorate.session.audit.AuditFile;
+import dev.quorate.session.audit.Auditor;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Makes the assessment that {@code recover} and {@code doctor} show, and records it for {@code status} and the prompt. */
+public record Assessments(EvidenceCollector collector, EndpointRecords endpoints, AuditFile log, Auditor auditor) {
+
+    /** Enough for the entries of several large plans. */
+    private static final int LOG_BYTES = 1 << 20;
+
+    public Assessment of(AssessedCluster cluster) throws InterruptedException {
+        return of(cluster, Optional.empty());
+    }
+
+    /** @param snapshot to restore a cluster from that has no cluster file */
+    public Assessment of(AssessedCluster cluster, Optional<String> snapshot) throws InterruptedException {
+        if (snapshot.isPresent() && cluster.known().isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--snapshot is only for a cluster of which just the endpoints are known",
+                    "run 'recover restore FILE'; Quorate can restore this cluster itself");
+        }
+        return of(cluster, snapshot.map(endpoints::snapshot), true);
+    }
+
+    /** For routine checks, of which only a fault belongs in the audit log. */
+    public Assessment asRoutine(AssessedCluster cluster) throws InterruptedException {
+        return of(cluster, Optional.empty(), false);
+    }
+
+    private Assessment of(AssessedCluster cluster, Optional<RestorableSnapshot> snapshot, boolean alwaysLogged)
+            throws InterruptedException {
+        Instant start = auditor.clock().instant();
+        ClusterEvidence evidence = endpoints.addTo(collector.of(cluster), snapshot);
+        Assessment found = DiagnosisRules.assess(evidence);
+        if (!found.diagnosis().healthy()) {
+            // The audit log is large, so it is read only if there is something to repair.
+            LocalRecords records = evidence.records();
+            found = DiagnosisRules.assess(
+                    evidence.with(records.with(FailedRepair.in(log.last(LOG_BYTES), evidence, records.now()))));
+        }
+        if (alwaysLogged || !found.diagnosis().healthy()) {
+            auditor.recordIfPossible(start, evidence.cluster(), found.event(), 0);
+        }
+        if (cluster.home().isPresent()) {
+            found.remember(cluster.home().get(), start);
+        }
+        return found;
+    }
+}

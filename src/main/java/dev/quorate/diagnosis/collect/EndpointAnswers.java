@@ -1,0 +1,98 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.diagnosis.evidence.EndpointEvidence;
+import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.Reply;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.ProbeResult;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What the endpoints say, together and each for itself. */
+record EndpointAnswers(
+        Optional<ProbeResult> together, List<EndpointEvidence> each, ServingEvidence serving, Instant asked) {
+    /** Asks the members from their own hosts. */
+    static EndpointAnswers overSsh(List<NodeLayout> layouts, Clock clock, Clock working) throws InterruptedException {
+        Instant start = clock.instant();
+        Map<String, EndpointStatus> statuses = new HashMap<>();
+        try (var asked = HostAnswers.ask(layouts, working, StatusOverSsh::of)) {
+            asked.within(HostAnswers.CONNECTED_BY)
+                    .forEach((name, answer) ->
+                            answer.value().flatMap(status -> status).ifPresent(status -> statuses.put(name, status)));
+        }
+        return new EndpointAnswers(
+                StatusOverSsh.together(layouts, statuses),
+                StatusOverSsh.each(layouts, statuses),
+                ServingEvidence.NONE,
+                start);
+    }
+
+    static EndpointAnswers of(AssessedCluster assessed, Clock clock) throws InterruptedException {
+        Instant start = clock.instant();
+        if (assessed.client().isEmpty()) {
+            return new EndpointAnswers(Optional.empty(), List.of(), ServingEvidence.NONE, start);
+        }
+        EtcdClient client = assessed.client().get();
+        EtcdSettings.Timeouts timeouts = assessed.settings().timeouts();
+        ExecutorService thread = Daemons.perTask("endpoints");
+        try {
+            Future<List<EndpointEvidence>> each = thread.submit(() -> each(client, timeouts, clock));
+            ProbeResult together = ClusterProbe.forDiagnosis(client, timeouts);
+            ServingEvidence serving = together instanceof ClusterState state && state.quorum()
+                    ? ServingEvidence.of(client, assessed.settings(), state)
+                    : ServingEvidence.NONE;
+            return new EndpointAnswers(Optional.of(together), each.get(), serving, start);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        } finally {
+            thread.shutdownNow();
+        }
+    }
+
+    /** Endpoints that are slow but accept connections are asked again, because one of them may be another cluster's. */
+    private static List<EndpointEvidence> each(EtcdClient client, EtcdSettings.Timeouts timeouts, Clock clock)
+            throws InterruptedException {
+        Function<Endpoint, EndpointEvidence> call = endpoint -> EndpointEvidence.of(client, endpoint, clock.instant());
+        List<Reply<EndpointEvidence>> replies = EndpointQuery.ask(client.endpoints(), timeouts.dial(), call);
+        List<Endpoint> slow = EndpointQuery.slowButListening(client, replies);
+        List<Reply<EndpointEvidence>> later = EndpointQuery.ask(slow, timeouts.command(), call);
+        return Stream.concat(replies.stream(), later.stream())
+                .flatMap(reply -> reply.value().stream())
+                .toList();
+    }
+
+    Optional<ClusterState> state() {
+        return together.filter(ClusterState.class::isInstance).map(ClusterState.class::cast);
+    }
+
+    /** One that completes no write counts as lost: the files of its members may show why. */
+    boolean quorum() {
+        return state().filter(found -> found.quorum() && !found.writesHang()).isPresent();
+    }
+
+    Optional<Failure> silence() {
+        return together.filter(ProbeResult.Nothing.class::isInstance)
+                .map(ProbeResult.Nothing.class::cast)
+                .flatMap(nothing -> nothing.replies().stream()
+                        .flatMap(reply -> reply.failure().stream())
+                        .findFirst());
+    }
+}

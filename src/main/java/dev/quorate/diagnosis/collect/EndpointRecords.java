@@ -1,0 +1,48 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.backup.snapshot.OpenedSnapshot;
+import dev.quorate.backup.snapshot.SnapshotDirectory;
+import dev.quorate.cluster.records.Replacement;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.RestorableSnapshot;
+import dev.quorate.session.StateDirectory;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Reads what this machine has for the repair of a cluster of which only the endpoints are known.
+ *
+ * @param snapshots finds the newest snapshot of a context
+ */
+public record EndpointRecords(
+        StateDirectory home, SnapshotDirectory folder, Function<String, Optional<LastSnapshot>> snapshots) {
+
+    /** @throws OperatorException if {@code word} does not name an undamaged snapshot */
+    RestorableSnapshot snapshot(String word) {
+        try (OpenedSnapshot opened = folder.open(word)) {
+            return RestorableSnapshot.of(opened);
+        }
+    }
+
+    /** Without a {@code chosen} snapshot, the newest one of the context is used if no member answers. */
+    ClusterEvidence addTo(ClusterEvidence evidence, Optional<RestorableSnapshot> chosen) {
+        if (evidence.hosts()) {
+            return evidence;
+        }
+        List<Replacement> open = evidence.state().stream()
+                .flatMap(state ->
+                        Replacement.of(home, state.clusterId()).stream().filter(record -> record.isUnderWay(state)))
+                .toList();
+        boolean silent = evidence.state().isEmpty() && evidence.loginRefusal().isEmpty();
+        return evidence.with(evidence.records().with(open, chosen.isEmpty() && silent ? newest(evidence) : chosen));
+    }
+
+    private Optional<RestorableSnapshot> newest(ClusterEvidence evidence) {
+        return evidence.unknown()
+                .flatMap(unknown -> snapshots.apply(unknown.name()))
+                .filter(last -> last.point().isEmpty())
+                .map(last -> snapshot(last.file().toString()));
+    }
+}

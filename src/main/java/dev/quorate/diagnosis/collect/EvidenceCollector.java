@@ -1,0 +1,357 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.remote.ReadOnlyHost;
+import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.records.SeenRevision;
+import dev.quorate.diagnosis.collect.HostAnswers.Answer;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.ClusterHistory;
+import dev.quorate.diagnosis.evidence.CollectionMode;
+import dev.quorate.diagnosis.evidence.CombinedData;
+import dev.quorate.diagnosis.evidence.ExpiredCertificate;
+import dev.quorate.diagnosis.evidence.HostEvidence;
+import dev.quorate.diagnosis.evidence.KubernetesEvidence;
+import dev.quorate.diagnosis.evidence.LocalRecords;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.evidence.PeerNetwork;
+import dev.quorate.diagnosis.evidence.UnfinishedRecovery;
+import dev.quorate.diagnosis.result.SeenDiagnosis;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.SizeLog;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Collects the {@link ClusterEvidence}. While the cluster has a quorum, a host that does not answer costs no more than the dial
+ * timeout and a second. Without a quorum it gets the time that an SSH connection may take, because the verdict depends on it.
+ *
+ * @param snapshots finds the newest snapshot of a cluster
+ * @param working stops while the operator answers a question
+ */
+public record EvidenceCollector(
+        ClusterHosts hosts,
+        SizeLog sizes,
+        Function<ClusterSpec, Optional<LastSnapshot>> snapshots,
+        UnfinishedRecovery.Source recoveries,
+        Clock clock,
+        Clock working) {
+
+    /** What a host gets on top of the dial timeout, because SSH needs several answers before a command runs. */
+    private static final Duration LOGIN = Duration.ofMillis(400);
+
+    /** To read all files of the log of a member that is down: as a rule five, of 64 MB each. */
+    private static final Duration LONGEST = Duration.ofMinutes(5);
+
+    /** What the hosts say about the whole cluster. */
+    private record OnHosts(
+            Optional<UnfinishedRecovery> recovery,
+            ClusterHistory history,
+            KubernetesEvidence kubernetes,
+            PeerNetwork peers) {}
+
+    public ClusterEvidence of(AssessedCluster assessed) throws InterruptedException {
+        if (assessed.known().isEmpty()) {
+            EndpointAnswers endpoints = EndpointAnswers.of(assessed, clock);
+            return evidence(
+                    assessed,
+                    endpoints,
+                    unhosted(endpoints),
+                    new OnHosts(
+                            Optional.empty(),
+                            ClusterHistory.NONE,
+                            KubernetesEvidence.NONE,
+                            PeerProbes.fromHere(assessed, endpoints)));
+        }
+        KnownCluster cluster = assessed.known().get();
+        try (Hosts open = hosts.open(cluster.spec())) {
+            List<NodeLayout> layouts = cluster.layouts(member -> new ReadOnlyHost(open.of(member)));
+            return ofHosts(assessed, cluster, layouts);
+        }
+    }
+
+    private static Answer<HostEvidence> answer(Map<String, Answer<HostEvidence>> found, NodeLayout layout) {
+        return Objects.requireNonNull(found.get(layout.member().name()));
+    }
+
+    private ClusterEvidence ofHosts(AssessedCluster assessed, KnownCluster cluster, List<NodeLayout> layouts)
+            throws InterruptedException {
+        try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock))) {
+            EndpointAnswers endpoints = assessed.unknown().isPresent()
+                    ? EndpointAnswers.overSsh(layouts, clock, working)
+                    : EndpointAnswers.of(assessed, clock);
+            Map<String, Answer<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
+            List<NodeLayout> answering = layouts.stream()
+                    .filter(layout -> answer(found, layout).value().isPresent())
+                    .toList();
+            // A member that has not noticed the loss of the quorum yet looks healthy, and may have the only data.
+            List<NodeLayout> broken = answering.stream()
+                    .filter(layout ->
+                            !endpoints.quorum() || !serves(endpoints, layout) || mayBeAlone(endpoints, layout))
+                    .toList();
+
+            try (var closer = HostAnswers.ask(broken, working, layout -> {
+                HostEvidence first = answer(found, layout).value().orElseThrow();
+                return MemberFindings.of(layout, first.service(), cluster, clock);
+            })) {
+                Map<String, Answer<MemberFindings>> findings = closer.within(LONGEST);
+                List<MemberEvidence> members = layouts.stream()
+                        .map(layout -> layout.member().name())
+                        .map(name -> member(
+                                name,
+                                endpoints,
+                                Objects.requireNonNull(found.get(name)),
+                                Optional.ofNullable(findings.get(name))))
+                        .toList();
+                List<MemberEvidence> all = Stream.concat(
+                                (endpoints.quorum() ? members : combined(members, cluster.home())).stream(),
+                                others(endpoints, layouts))
+                        .toList();
+                return evidence(assessed, endpoints, all, onHosts(assessed, layouts, answering));
+            }
+        }
+    }
+
+    /** Each of {@code members} with the database on which its log keeps most. */
+    private static List<MemberEvidence> combined(List<MemberEvidence> members, ClusterDirectory home)
+            throws InterruptedException {
+        Map<String, DataDirectory> all = new HashMap<>();
+        members.forEach(member -> member.data().ifPresent(data -> all.put(member.name(), data)));
+        var combined = new CombinedData(all, CombinedData.snapshotsOf(home));
+        List<MemberEvidence> best = new ArrayList<>();
+        for (MemberEvidence member : members) {
+            best.add(
+                    member.data().isEmpty()
+                            ? member
+                            : member.with(combined.bestFor(member.data().get())));
+        }
+        return best;
+    }
+
+    private OnHosts onHosts(AssessedCluster assessed, List<NodeLayout> layouts, List<NodeLayout> answering)
+            throws InterruptedException {
+        KnownCluster cluster = assessed.known().orElseThrow();
+        return new OnHosts(
+                recoveries.find(cluster, answering),
+                ClusterHistory.of(cluster, assessed.unknown().isEmpty(), layouts, answering),
+                new KubernetesProbe(clock, working).of(cluster.spec(), answering),
+                PeerProbes.between(answering, working));
+    }
+
+    /** A host that accepts connections is slow, not gone, and its member must not be given up. */
+    private static Map<String, Answer<HostEvidence>> await(
+            HostAnswers<HostEvidence> asked,
+            AssessedCluster assessed,
+            EndpointAnswers endpoints,
+            List<NodeLayout> layouts)
+            throws InterruptedException {
+        if (!endpoints.quorum()
+                || assessed.client().isEmpty()
+                || !layouts.getFirst().spec().service().onHosts()) {
+            return asked.within(HostAnswers.CONNECTED_BY);
+        }
+        Map<String, Answer<HostEvidence>> found =
+                asked.within(assessed.settings().timeouts().dial().plus(LOGIN));
+        List<Endpoint> late = layouts.stream()
+                .filter(layout -> answer(found, layout).value().isEmpty())
+                .map(EvidenceCollector::sshPort)
+                .toList();
+        boolean slow = EndpointQuery.ask(late, LOGIN, assessed.client().orElseThrow()::listens).stream()
+                .anyMatch(reply -> reply.value().orElse(false));
+        return slow ? asked.within(HostAnswers.CONNECTED_BY) : found;
+    }
+
+    private static Endpoint sshPort(NodeLayout layout) {
+        String host = layout.member().host().orElse(layout.member().address());
+        return new Endpoint((host.contains(":") ? "[" + host + "]" : host) + ":"
+                + layout.spec().ssh().port().orElse(22));
+    }
+
+    private static MemberEvidence member(
+            String name,
+            EndpointAnswers endpoints,
+            Answer<HostEvidence> host,
+            Optional<Answer<MemberFindings>> findings) {
+        Optional<MemberState> state = state(endpoints, name);
+        return new MemberEvidence(
+                name,
+                state,
+                state.isPresent() || endpoints.state().isEmpty(),
+                host.value(),
+                findings.map(Answer::trouble).filter(text -> !text.isEmpty()).orElse(host.trouble()),
+                findings.flatMap(Answer::value));
+    }
+
+    /**
+     * The members of the cluster that its file does not have. One that has never started has no name, so it may be a member of the
+     * file that is about to join.
+     */
+    private static Stream<MemberEvidence> others(EndpointAnswers endpoints, List<NodeLayout> layouts) {
+        Set<String> names =
+                layouts.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
+        boolean allListed =
+                names.stream().allMatch(name -> state(endpoints, name).isPresent());
+        return unhosted(endpoints).stream()
+                .filter(other -> !names.contains(other.name()))
+                .filter(other -> allListed
+                        || other.state()
+                                .filter(state -> state.member().started())
+                                .isPresent());
+    }
+
+    private static List<MemberEvidence> unhosted(EndpointAnswers endpoints) {
+        return endpoints.state().stream()
+                .flatMap(state -> state.members().stream())
+                .map(MemberEvidence::withoutHost)
+                .toList();
+    }
+
+    /** A pod that has lost its data can begin again as a cluster of one. */
+    private static boolean mayBeAlone(EndpointAnswers endpoints, NodeLayout layout) {
+        return layout.node().isPod()
+                && layout.spec().members().size() > 1
+                && endpoints
+                        .state()
+                        .filter(state -> state.members().size() == 1)
+                        .isPresent();
+    }
+
+    private static boolean serves(EndpointAnswers endpoints, NodeLayout layout) {
+        return state(endpoints, layout.member().name())
+                .filter(MemberState::healthy)
+                .isPresent();
+    }
+
+    private static Optional<MemberState> state(EndpointAnswers endpoints, String name) {
+        return endpoints.state().stream()
+                .flatMap(state -> state.members().stream())
+                .filter(member -> member.member().name().equals(name))
+                .findFirst();
+    }
+
+    private static Optional<Long> clusterId(EndpointAnswers endpoints, List<MemberEvidence> members) {
+        return endpoints
+                .state()
+                .map(ClusterState::clusterId)
+                .or(() -> members.stream()
+                        .flatMap(member -> member.data().stream())
+                        .map(data -> data.clusterId())
+                        .filter(id -> id != 0)
+                        .findFirst());
+    }
+
+    private ClusterEvidence evidence(
+            AssessedCluster assessed, EndpointAnswers endpoints, List<MemberEvidence> members, OnHosts found) {
+        ClusterHistory history = found.history();
+        Optional<Long> clusterId = clusterId(endpoints, members);
+        Optional<RevisionRecord> highest = assessed.known()
+                .filter(_ -> !endpoints.quorum())
+                .flatMap(known -> clusterId.flatMap(new SeenRevision(known.home())::of))
+                .or(() -> endpoints.state().flatMap(state -> highest(assessed, state, endpoints.asked(), history)));
+        return new ClusterEvidence(
+                assessed.name(),
+                assessed.scope(),
+                assessed.known().isPresent(),
+                assessed.unknown().isPresent()
+                        || assessed.known().filter(KnownCluster::isNew).isEmpty(),
+                endpoints.state(),
+                endpoints
+                        .together()
+                        .flatMap(ProbeResult::refusal)
+                        .or(() -> assessed.obstacle()
+                                .filter(failure -> failure.refusal().isAboutLogin())),
+                endpoints.silence().or(assessed::obstacle),
+                endpoints.each(),
+                members,
+                assessed.client().isPresent() ? ownExpired(assessed.settings().tls()) : List.of(),
+                clusterId.map(sizes::of).orElse(List.of()),
+                highest,
+                snapshot(assessed, endpoints, members, highest),
+                history,
+                endpoints.serving(),
+                assessed.unknown(),
+                found.recovery(),
+                found.kubernetes(),
+                records(assessed, endpoints),
+                new CollectionMode(true, assessed.settings().timeouts().command()),
+                found.peers());
+    }
+
+    /** Searching verifies whole snapshots, so it is done only if data may be lost. */
+    private Optional<LastSnapshot> snapshot(
+            AssessedCluster assessed,
+            EndpointAnswers endpoints,
+            List<MemberEvidence> members,
+            Optional<RevisionRecord> highest) {
+        boolean needed = !endpoints.quorum()
+                || members.stream().anyMatch(member -> member.custody().alone())
+                || highest.filter(earlier -> ClusterEvidence.hasFallen(endpoints.state(), earlier))
+                        .isPresent();
+        return needed ? assessed.known().flatMap(known -> snapshots.apply(known.spec())) : Optional.empty();
+    }
+
+    private LocalRecords records(AssessedCluster assessed, EndpointAnswers endpoints) {
+        Instant now = clock.instant();
+        List<SeenDiagnosis> remembered = assessed.home()
+                .flatMap(home -> endpoints.state().map(state -> SeenDiagnosis.of(home, state, now)))
+                .orElse(List.of());
+        return new LocalRecords(now, remembered, List.of(), false, false);
+    }
+
+    private Optional<RevisionRecord> highest(
+            AssessedCluster assessed, ClusterState state, Instant asked, ClusterHistory history) {
+        if (assessed.unknown().isPresent()) {
+            return history.revisionOnHosts(state.clusterId());
+        }
+        Optional<ResponseHeader> leader =
+                state.leader().flatMap(MemberState::status).map(EndpointStatus::header);
+        return assessed.known()
+                .map(KnownCluster::home)
+                .flatMap(home -> RevisionRecord.of(home)
+                        .map(record -> leader.flatMap(header -> new SeenRevision(home).above(header, asked))
+                                .orElseGet(() -> record.highest(sizes.of(state.clusterId()), asked))));
+    }
+
+    private List<ExpiredCertificate> ownExpired(EtcdSettings.Tls tls) {
+        return Stream.of(tls.caCertificate(), tls.certificate())
+                .flatMap(Optional::stream)
+                .filter(Files::isReadable)
+                .flatMap(this::ownExpired)
+                .toList();
+    }
+
+    private Stream<ExpiredCertificate> ownExpired(Path file) {
+        CertificateChain chain = new CertificateChain(PemFiles.certificates(file));
+        return ExpiredCertificate.in(chain, "this machine", file.toString(), clock.instant()).stream();
+    }
+}

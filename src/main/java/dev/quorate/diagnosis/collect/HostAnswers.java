@@ -1,0 +1,86 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.concurrent.ParallelWork.Work;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.NodeLayout;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Asks the hosts of several members at the same time. Closing it ends what still runs.
+ *
+ * @param begun when they were asked, by {@code clock}
+ * @param clock stops while the operator answers a question, such as one for a passphrase
+ */
+public record HostAnswers<T>(ExecutorService threads, Map<String, Future<T>> answers, Instant begun, Clock clock)
+        implements AutoCloseable {
+
+    /** How long an SSH connection may take. */
+    static final Duration CONNECTED_BY = Duration.ofSeconds(10);
+
+    private static final long MILLISECONDS_BETWEEN_LOOKS = 20;
+
+    /** What a host answered, or else why it did not. */
+    public record Answer<T>(Optional<T> value, String trouble) {}
+
+    public static <T> HostAnswers<T> ask(List<NodeLayout> members, Clock clock, Work<NodeLayout, T> question) {
+        ExecutorService threads = Daemons.perTask("host");
+        Map<String, Future<T>> answers = new LinkedHashMap<>();
+        for (NodeLayout member : members) {
+            answers.put(member.member().name(), threads.submit(() -> question.on(member)));
+        }
+        return new HostAnswers<>(threads, answers, clock.instant(), clock);
+    }
+
+    /** The answers by member. A host that has not answered {@code patience} after it was asked counts as silent. */
+    public Map<String, Answer<T>> within(Duration patience) throws InterruptedException {
+        Map<String, Answer<T>> found = new LinkedHashMap<>();
+        for (Map.Entry<String, Future<T>> answer : answers.entrySet()) {
+            found.put(answer.getKey(), answer(answer.getValue(), patience));
+        }
+        return found;
+    }
+
+    private Answer<T> answer(Future<T> future, Duration patience) throws InterruptedException {
+        while (true) {
+            try {
+                return new Answer<>(Optional.of(future.get(MILLISECONDS_BETWEEN_LOOKS, TimeUnit.MILLISECONDS)), "");
+            } catch (TimeoutException e) {
+                if (begun.plus(patience).isBefore(clock.instant())) {
+                    return new Answer<>(
+                            Optional.empty(),
+                            String.format(Locale.ROOT, "no response within %.1f s", patience.toMillis() / 1e3));
+                }
+            } catch (ExecutionException e) {
+                return new Answer<>(Optional.empty(), trouble(Objects.requireNonNullElse(e.getCause(), e)));
+            }
+        }
+    }
+
+    private static String trouble(Throwable thrown) throws InterruptedException {
+        return switch (thrown) {
+            case OperatorException failure -> failure.failure().what();
+            case InterruptedException interruption -> throw interruption;
+            case RuntimeException bug -> throw bug;
+            default -> throw new IllegalStateException(thrown);
+        };
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

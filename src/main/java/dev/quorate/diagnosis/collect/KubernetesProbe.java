@@ -1,0 +1,73 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.adapter.remote.ExpiredKubelet;
+import dev.quorate.change.kubernetes.ApiServers;
+import dev.quorate.change.kubernetes.NodeCertificates;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.diagnosis.collect.HostAnswers.Answer;
+import dev.quorate.diagnosis.evidence.ExpiredCertificate;
+import dev.quorate.diagnosis.evidence.KubernetesEvidence;
+import dev.quorate.model.spec.ClusterSpec;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Collects the {@link KubernetesEvidence} from the hosts. */
+record KubernetesProbe(Clock clock, Clock working) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    private record OnHost(boolean stopped, List<ExpiredCertificate> expired, Optional<ExpiredKubelet> kubelet) {}
+
+    /** @param answering the members whose hosts answer */
+    KubernetesEvidence of(ClusterSpec cluster, List<NodeLayout> answering) throws InterruptedException {
+        if (!cluster.service().onHosts()) {
+            return KubernetesEvidence.NONE;
+        }
+        List<String> stopped = new ArrayList<>();
+        List<ExpiredCertificate> expired = new ArrayList<>();
+        Map<String, String> unread = new TreeMap<>();
+        Map<String, ExpiredKubelet> kubelets = new TreeMap<>();
+        try (var asked = HostAnswers.ask(answering, working, this::ask)) {
+            Map<String, Answer<OnHost>> answers = new TreeMap<>(asked.within(TIMEOUT));
+            answers.forEach((name, answer) -> {
+                if (answer.value().isEmpty()) {
+                    unread.put(name, answer.trouble());
+                    return;
+                }
+                if (answer.value().get().stopped()) {
+                    stopped.add(name);
+                }
+                expired.addAll(answer.value().get().expired());
+                answer.value().get().kubelet().ifPresent(kubelet -> kubelets.put(name, kubelet));
+            });
+        }
+        return new KubernetesEvidence(
+                cluster.service().hasPods() ? Optional.of(cluster) : Optional.empty(),
+                stopped,
+                expired,
+                unread,
+                kubelets);
+    }
+
+    private OnHost ask(NodeLayout layout) throws InterruptedException {
+        return new OnHost(
+                ApiServers.isStoppedOn(layout),
+                layout.node().isPod() ? expired(NodeCertificates.of(layout)) : List.of(),
+                layout.node().isPod() ? ExpiredKubelet.on(layout.host()) : Optional.empty());
+    }
+
+    private List<ExpiredCertificate> expired(NodeCertificates node) {
+        return node.expiredAt(clock.instant()).stream()
+                .map(kind -> new ExpiredCertificate(
+                        node.member(),
+                        kind.certificate(node.folder()).toString(),
+                        node.get(kind).orElseThrow().validity().notAfter()))
+                .sorted(Comparator.comparing(ExpiredCertificate::name))
+                .toList();
+    }
+}

@@ -1,0 +1,75 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.diagnosis.evidence.HostPeerProbe;
+import dev.quorate.diagnosis.evidence.LocalPeerProbe;
+import dev.quorate.diagnosis.evidence.PeerLink;
+import dev.quorate.diagnosis.evidence.PeerNetwork;
+import dev.quorate.model.spec.MemberUrls;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Tries the peer URLs of a cluster: from the hosts of its members if they are known, else from this machine. */
+final class PeerProbes {
+
+    /** The probe itself gives up after five seconds. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private PeerProbes() {}
+
+    /**
+     * Tries every direction. Members that share this machine have no network between them.
+     *
+     * @param answering the members whose hosts answer; the others are known to be unreachable
+     */
+    static PeerNetwork between(List<NodeLayout> answering, Clock working) throws InterruptedException {
+        if (answering.size() < 2 || !answering.getFirst().spec().service().onHosts()) {
+            return PeerNetwork.NONE;
+        }
+        if (answering.stream().anyMatch(PeerProbes::isInContainerNetwork)) {
+            return PeerNetwork.NONE;
+        }
+        Map<String, Endpoint> urls = new LinkedHashMap<>();
+        for (NodeLayout layout : answering) {
+            urls.put(
+                    layout.member().name(),
+                    new Endpoint(new MemberUrls(layout.spec()).advertisePeers(layout.member())));
+        }
+        List<PeerLink> links = new ArrayList<>();
+        try (var asked = HostAnswers.ask(
+                answering, working, layout -> HostPeerProbe.from(layout.member().name(), layout.host(), urls))) {
+            asked.within(TIMEOUT)
+                    .forEach((from, answer) ->
+                            links.addAll(answer.value().orElseGet(() -> unknown(from, urls, answer.trouble()))));
+        }
+        return new PeerNetwork(links);
+    }
+
+    /** A probe from the host would say nothing about a name or an address that only containers know. */
+    private static boolean isInContainerNetwork(NodeLayout layout) {
+        String host = new Endpoint(new MemberUrls(layout.spec()).advertisePeers(layout.member())).host();
+        return layout.node().isContainer() && !host.equals(layout.member().address());
+    }
+
+    private static List<PeerLink> unknown(String from, Map<String, Endpoint> urls, String reason) {
+        return urls.entrySet().stream()
+                .map(peer -> new PeerLink(from, peer.getKey(), peer.getValue(), PeerLink.Result.UNKNOWN, reason))
+                .toList();
+    }
+
+    static PeerNetwork fromHere(AssessedCluster assessed, EndpointAnswers endpoints) throws InterruptedException {
+        boolean refused =
+                endpoints.together().flatMap(result -> result.refusal()).isPresent();
+        if (assessed.client().isEmpty() || refused) {
+            return PeerNetwork.NONE;
+        }
+        var probe = new LocalPeerProbe(
+                assessed.client().get(), assessed.settings().timeouts().command());
+        return new PeerNetwork(probe.links(endpoints.state()));
+    }
+}

@@ -1,0 +1,310 @@
+package dev.quorate.diagnosis.evidence;
+
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.advice.AdviceTarget;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.SizeLog;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Everything known about a cluster that may be broken.
+ *
+ * @param cluster its name, or its first endpoint
+ * @param scope what commands need to mean this cluster, with a space before it; empty if they mean it anyway
+ * @param hosts whether its hosts are known
+ * @param created whether the cluster has ever run, as far as this machine knows
+ * @param state what the members say together; empty if no endpoint returned the member list
+ * @param refusal why etcd refuses to answer this user, if it does
+ * @param silence why the first endpoint does not answer, if none does, or why none can be asked
+ * @param expired certificates of this machine that have expired
+ * @param seen the revisions that this machine has seen of it, the oldest first
+ * @param highest the highest revision that it is known to have had with its present data
+ * @param snapshot the newest undamaged one here; searched for only without a quorum, or if the revision has fallen
+ * @param serving collected only with a quorum
+ * @param unknown empty if it has a cluster file
+ * @param recovery read only together with the hosts
+ */
+public record ClusterEvidence(
+        String cluster,
+        String scope,
+        boolean hosts,
+        boolean created,
+        Optional<ClusterState> state,
+        Optional<Failure> refusal,
+        Optional<Failure> silence,
+        List<EndpointEvidence> endpoints,
+        List<MemberEvidence> members,
+        List<ExpiredCertificate> expired,
+        List<SizeLog.Entry> seen,
+        Optional<RevisionRecord> highest,
+        Optional<LastSnapshot> snapshot,
+        ClusterHistory history,
+        ServingEvidence serving,
+        Optional<UnknownCluster> unknown,
+        Optional<UnfinishedRecovery> recovery,
+        KubernetesEvidence kubernetes,
+        LocalRecords records,
+        CollectionMode inquiry,
+        PeerNetwork peers) {
+
+    /** Of these, nothing shows that the member is down. */
+    private static final Set<MemberCondition> UNANSWERED =
+            Set.of(MemberCondition.SILENT, MemberCondition.HOST_SILENT, MemberCondition.RUNS);
+
+    public ClusterEvidence {
+        endpoints = List.copyOf(endpoints);
+        members = List.copyOf(members);
+        expired = List.copyOf(expired);
+    }
+
+    /**
+     * The evidence of {@code status} and the prompt.
+     *
+     * @param flags that other commands need to reach the same cluster, each with a space before it
+     */
+    public static ClusterEvidence ofEndpoints(
+            ProbeResult result,
+            String flags,
+            ServingEvidence serving,
+            Optional<RevisionRecord> highest,
+            LocalRecords records) {
+        Optional<ClusterState> state = result instanceof ClusterState found ? Optional.of(found) : Optional.empty();
+        List<MemberEvidence> members = state.stream()
+                .flatMap(found -> found.members().stream())
+                .map(MemberEvidence::withoutHost)
+                .toList();
+        return new ClusterEvidence(
+                "",
+                flags,
+                false,
+                true,
+                state,
+                result.refusal(),
+                Optional.empty(),
+                List.of(),
+                members,
+                List.of(),
+                List.of(),
+                highest,
+                Optional.empty(),
+                ClusterHistory.NONE,
+                serving,
+                Optional.empty(),
+                Optional.empty(),
+                KubernetesEvidence.NONE,
+                records,
+                CollectionMode.ENDPOINTS_ONLY,
+                PeerNetwork.NONE);
+    }
+
+    public ClusterEvidence with(LocalRecords other) {
+        return new ClusterEvidence(
+                cluster,
+                scope,
+                hosts,
+                created,
+                state,
+                refusal,
+                silence,
+                endpoints,
+                members,
+                expired,
+                seen,
+                highest,
+                snapshot,
+                history,
+                serving,
+                unknown,
+                recovery,
+                kubernetes,
+                other,
+                inquiry,
+                peers);
+    }
+
+    /** Whether everything within reach was checked, as {@code recover} does. */
+    public boolean examined() {
+        return inquiry.thorough();
+    }
+
+    /** How advised commands refer to this cluster. */
+    public AdviceTarget target() {
+        if (!examined()) {
+            return AdviceTarget.of(scope);
+        }
+        String context = unknown.map(UnknownCluster::connection).orElse(scope.isEmpty() ? "" : " --context " + cluster);
+        return new AdviceTarget(
+                scope, context, unknown.map(found -> " " + found.name() + found.reach()), unknown.isEmpty() || !hosts);
+    }
+
+    /** Advice about the whole cluster. */
+    public Advice advise(Action action, String... arguments) {
+        return advise(action, List.of(), arguments);
+    }
+
+    /** Advice about the members {@code names}. */
+    public Advice advise(Action action, List<String> names, String... arguments) {
+        return Advice.of(action, target(), names, arguments);
+    }
+
+    /** The names of the members that are in {@code condition}. */
+    public List<String> names(MemberCondition condition) {
+        return MemberEvidence.names(members(each -> each == condition));
+    }
+
+    /** The names of the members that answer at their client port. */
+    public List<String> answering() {
+        return MemberEvidence.names(
+                members.stream().filter(MemberEvidence::answers).toList());
+    }
+
+    /** Why etcd refuses this user. Empty if too few members run, because no login works without a quorum. */
+    public Optional<Failure> loginRefusal() {
+        return tooFewRun() ? Optional.empty() : refusal.or(serving::refusal);
+    }
+
+    /** From the members that answer, else from their data; empty if it is not clear which data belongs to the cluster. */
+    public Optional<Long> clusterId() {
+        return state.map(ClusterState::clusterId).or(this::clusterIdOnDisk);
+    }
+
+    /** Whether its data is that of a cluster which a recovery has replaced. */
+    private boolean isRetired(MemberEvidence member) {
+        return member.data()
+                .flatMap(data -> history.record()
+                        .filter(record -> record.retires(member.name(), data.clusterId(), data.memberId())))
+                .isPresent();
+    }
+
+    private boolean isReplaced(MemberEvidence member) {
+        return member.data()
+                .filter(data -> members.stream()
+                        .flatMap(other -> other.data().stream())
+                        .anyMatch(later -> data.isReplacedIn(later, member.name())))
+                .isPresent();
+    }
+
+    /** The ID that most data directories have, of those that are not retired. */
+    private Optional<Long> clusterIdOnDisk() {
+        Map<Long, Long> counts = members.stream()
+                .filter(member -> !isRetired(member))
+                .flatMap(member -> member.data().stream())
+                .filter(DataDirectory::startable)
+                .collect(Collectors.groupingBy(DataDirectory::clusterId, Collectors.counting()));
+        long most = counts.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        List<Long> ids = counts.keySet().stream()
+                .filter(id -> counts.getOrDefault(id, 0L) == most)
+                .toList();
+        return ids.size() == 1 ? Optional.of(ids.getFirst()) : Optional.empty();
+    }
+
+    public MemberCondition conditionOf(MemberEvidence member) {
+        if (isRetired(member)) {
+            return MemberCondition.FOREIGN;
+        }
+        if (state.filter(ClusterState::writesHang).isPresent()
+                && member.data().filter(data -> !data.startable()).isPresent()) {
+            return MemberCondition.DAMAGED;
+        }
+        MemberCondition found = member.condition(clusterId());
+        if (found.canVote() && found != MemberCondition.SERVES && isReplaced(member)) {
+            return MemberCondition.NOT_LISTED;
+        }
+        boolean hidden = state.filter(seen -> member.state().filter(seen::hides).isPresent())
+                .isPresent();
+        return hidden && UNANSWERED.contains(found) ? MemberCondition.UNSEEN : found;
+    }
+
+    public List<MemberEvidence> members(Predicate<MemberCondition> condition) {
+        return members.stream()
+                .filter(member -> condition.test(conditionOf(member)))
+                .toList();
+    }
+
+    /** An earlier revision, if the leader has far less now. */
+    public Optional<RevisionRecord> fallenFrom() {
+        return highest.filter(earlier -> hasFallen(state, earlier));
+    }
+
+    /** Whether the leader lacks writes that the cluster had. Other members may not have applied all writes yet. */
+    public static boolean hasFallen(Optional<ClusterState> state, RevisionRecord earlier) {
+        return state.flatMap(ClusterState::leaderRevision)
+                .filter(earlier::isLostAt)
+                .isPresent();
+    }
+
+    public boolean quorum() {
+        return state.filter(ClusterState::quorum).isPresent();
+    }
+
+    /** Whether the hosts show that too few members run for a quorum. */
+    public boolean tooFewRun() {
+        int running = members(condition -> condition.canVote() && condition != MemberCondition.STOPPED)
+                .size();
+        return members.stream().anyMatch(member -> member.host().isPresent())
+                && running < votesAtBest().needed();
+    }
+
+    /** The votes if every member that has its data is started. */
+    public Quorum votesAtBest() {
+        int voters = state.map(known -> known.votes().voters()).orElseGet(this::votersOnDisk);
+        int able = (int) members(MemberCondition::canVote).stream()
+                .filter(MemberEvidence::votes)
+                .count();
+        return new Quorum(voters, Math.min(voters, able));
+    }
+
+    /** The cluster file can have members that never joined. They must not make a stopped cluster look like a lost one. */
+    private int votersOnDisk() {
+        return survivor()
+                .flatMap(MemberEvidence::data)
+                .map(DataDirectory::voters)
+                .filter(voters -> voters > 0)
+                .orElse(members.size());
+    }
+
+    /**
+     * All expired certificates that can be the cause: of the endpoints, of the members and, if no member answers, of this machine.
+     * Its file of CAs may have expired ones that nobody needs.
+     */
+    public List<ExpiredCertificate> allExpired() {
+        return Stream.of(
+                        state.isEmpty() ? expired.stream() : Stream.<ExpiredCertificate>empty(),
+                        members.stream()
+                                .flatMap(member -> member.findings().stream())
+                                .flatMap(found -> found.certificates().expired().stream()),
+                        endpoints.stream().flatMap(endpoint -> endpoint.expired().stream()))
+                .flatMap(each -> each)
+                .distinct()
+                .toList();
+    }
+
+    /** The member of whose data most can be kept, of those that do not serve. It may be damaged. */
+    public Optional<MemberEvidence> survivor() {
+        List<MemberEvidence> candidates =
+                members(condition -> condition.canVote() || condition == MemberCondition.DAMAGED).stream()
+                        .filter(member -> member.data().isPresent())
+                        .toList();
+        return DataDirectory.byKeptData(candidates, member -> member.data().orElseThrow()).stream()
+                .findFirst();
+    }
+
+    /** The snapshot, if it has writes that {@code data} lacks. */
+    public Optional<LastSnapshot> snapshotAfter(DataDirectory data) {
+        return snapshot.filter(
+                last -> last.revision() > data.highestRevision() && last.saved().isAfter(history.since()));
+    }
+}

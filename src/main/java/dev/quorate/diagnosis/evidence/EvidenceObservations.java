@@ -1,0 +1,156 @@
+package dev.quorate.diagnosis.evidence;
+
+import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.diagnosis.result.Observation.Answer;
+import dev.quorate.diagnosis.result.Observation.Subject;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.HashVerdict;
+import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.QuotaUse;
+import dev.quorate.session.health.UncomparedMember;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Says for each thing that a diagnosis checks whether it is in order, is not, or is unknown. */
+public record EvidenceObservations(ClusterEvidence evidence) {
+    private static final String ENDPOINTS_ONLY = "only the endpoints were queried; run recover for a full check";
+
+    public List<Observation> all() {
+        List<Observation> all = new ArrayList<>(hashes());
+        if (evidence.hosts()) {
+            evidence.members().forEach(member -> all.addAll(host(member)));
+            all.addAll(evidence.peers().observations(evidence.answering()));
+            evidence.members().forEach(member -> strayFiles(member).ifPresent(all::add));
+        } else {
+            all.addAll(withoutHost(subject -> Observation.skipped(
+                    subject, "", evidence.examined() ? "the hosts are not known" : ENDPOINTS_ONLY)));
+        }
+        evidence.state().filter(ClusterState::quorum).ifPresent(state -> all.addAll(serving(state)));
+        return all;
+    }
+
+    public List<Observation> unchecked() {
+        return all().stream().filter(each -> !each.known()).toList();
+    }
+
+    /** The members for which {@code subject} is known not to be in order. */
+    public List<String> failing(Subject subject) {
+        return all().stream()
+                .filter(each -> each.subject() == subject && each.answer() == Answer.NO)
+                .map(Observation::member)
+                .toList();
+    }
+
+    /**
+     * Whether {@code subject} was checked well enough to replace an earlier finding. The data of every voting member must have been
+     * compared. Other findings are about members that serve, because they are dropped when a member starts or stops.
+     */
+    public boolean settles(Subject subject) {
+        Predicate<MemberEvidence> matters = subject == Subject.DATA_HASHES
+                ? MemberEvidence::votes
+                : member -> evidence.conditionOf(member) == MemberCondition.SERVES;
+        List<String> names =
+                MemberEvidence.names(evidence.members().stream().filter(matters).toList());
+        List<Observation> relevant = all().stream()
+                .filter(each -> each.subject() == subject)
+                .filter(each -> each.member().isEmpty() || names.contains(each.member()))
+                .toList();
+        return relevant.stream().allMatch(Observation::known);
+    }
+
+    private List<Observation> hashes() {
+        MemberHashes hashes = evidence.serving().hashes();
+        List<Observation> all = new ArrayList<>();
+        if (!(hashes.verdict() instanceof HashVerdict.NotCompared)) {
+            all.add(Observation.of(Subject.DATA_HASHES, "", hashes.verdict() instanceof HashVerdict.Same));
+        }
+        hashes.uncompared().forEach(member -> all.add(uncompared(member)));
+        return all;
+    }
+
+    private Observation uncompared(UncomparedMember member) {
+        if (member.reason() == UncomparedMember.Reason.NOT_ASKED) {
+            String reason =
+                    evidence.quorum() ? "Quorate has no client connection to the cluster" : "there is no quorum";
+            return Observation.skipped(Subject.DATA_HASHES, "", evidence.examined() ? reason : ENDPOINTS_ONLY);
+        }
+        boolean impossible = member.reason() == UncomparedMember.Reason.LEARNER
+                || evidence.state().filter(ClusterState::behindProxy).isPresent();
+        return impossible
+                ? Observation.skipped(Subject.DATA_HASHES, member.name(), member.why())
+                : Observation.unknown(Subject.DATA_HASHES, member.name(), member.why());
+    }
+
+    private List<Observation> host(MemberEvidence member) {
+        String name = member.name();
+        if (member.host().isEmpty()) {
+            return withoutHost(subject -> member.trouble().isEmpty()
+                    ? Observation.skipped(subject, name, "the member is not in the cluster file")
+                    : Observation.unknown(subject, name, "the host is not responding"));
+        }
+        HostEvidence host = member.host().get();
+        String unread = evidence.kubernetes().unread().getOrDefault(name, member.trouble());
+        return List.of(
+                host.knowsFree()
+                        ? Observation.of(Subject.FREE_SPACE, name, !host.diskFull())
+                        : Observation.unknown(Subject.FREE_SPACE, name, "the host did not report it"),
+                Observation.of(Subject.CLOCK, name, !host.clockFarOff()),
+                unread.isEmpty()
+                        ? Observation.of(Subject.HOST_FILES, name, !member.misconfigured())
+                        : Observation.unknown(Subject.HOST_FILES, name, unread));
+    }
+
+    private static Optional<Observation> strayFiles(MemberEvidence member) {
+        return member.host()
+                .map(HostEvidence::strayFiles)
+                .map(files -> files.failure()
+                        .map(reason -> Observation.unknown(Subject.STRAY_FILES, member.name(), reason))
+                        .orElseGet(() -> Observation.of(
+                                Subject.STRAY_FILES,
+                                member.name(),
+                                files.sizes().isEmpty())));
+    }
+
+    private static List<Observation> withoutHost(Function<Subject, Observation> observation) {
+        return Stream.of(Subject.FREE_SPACE, Subject.CLOCK, Subject.HOST_FILES, Subject.PEER_CONNECTIONS)
+                .map(observation)
+                .toList();
+    }
+
+    private List<Observation> serving(ClusterState state) {
+        List<Observation> all = new ArrayList<>();
+        if (state.behindProxy()) {
+            all.add(Observation.skipped(
+                    Subject.MEMBERS, "", "a gRPC proxy hides the members; to check them, specify their own endpoints"));
+        }
+        state.members().stream().filter(MemberState::healthy).forEach(member -> all.add(quota(member)));
+        if (!evidence.examined() || !state.members().stream().allMatch(MemberState::healthy)) {
+            String reason = evidence.examined() ? "checked only when all members are available" : ENDPOINTS_ONLY;
+            all.add(Observation.skipped(Subject.DISK_SPEED, "", reason));
+            all.add(Observation.skipped(Subject.DELETIONS, "", reason));
+            return all;
+        }
+        state.members().forEach(member -> all.add(diskSpeed(member.name())));
+        all.add(evidence.serving().deletion().coverage());
+        return all;
+    }
+
+    private Observation quota(MemberState member) {
+        return QuotaUse.of(member, member.endpoint().map(evidence.serving().quotas()::get))
+                .map(use -> Observation.of(
+                        Subject.QUOTA, member.name(), use.severity().isEmpty()))
+                .orElseGet(() -> Observation.unknown(Subject.QUOTA, member.name(), "no metrics were available"));
+    }
+
+    private Observation diskSpeed(String member) {
+        Double seconds = evidence.serving().syncs().get(member);
+        return seconds == null
+                ? Observation.unknown(Subject.DISK_SPEED, member, "no metrics were available")
+                : Observation.of(Subject.DISK_SPEED, member, seconds <= ServingEvidence.SLOW_SYNC);
+    }
+}

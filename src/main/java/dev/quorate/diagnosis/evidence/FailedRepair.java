@@ -1,0 +1,146 @@
+package dev.quorate.diagnosis.evidence;
+
+import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.session.audit.AuditEntry;
+import dev.quorate.session.audit.AuditEvent.Kind;
+import dev.quorate.session.audit.AuditNote;
+import dev.quorate.session.health.ClusterState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A command that was run a short while ago and failed, according to the audit log, which all consoles of this machine share.
+ *
+ * @param run its entry, with the error and the hint if it is a command that runs a plan
+ */
+public record FailedRepair(AuditEntry run) {
+    private static final Duration RECENT = Duration.ofMinutes(30);
+
+    /** Flags that change the repair. Others, such as {@code --yes}, do not make it another command. */
+    private static final Set<String> DECISIVE =
+            Set.of("--from", "--without", "--host", "--hosts", "--in-place", "--rev");
+
+    /**
+     * The commands whose last run has failed, if nothing has changed the cluster since. The newest comes first.
+     *
+     * @param log the newest entries, in the order in which they ended
+     */
+    public static List<FailedRepair> in(List<AuditEntry> log, ClusterEvidence evidence, Instant now) {
+        List<AuditEntry> own = log.stream()
+                .filter(entry -> entry.cluster().equals(evidence.cluster()))
+                .filter(entry -> entry.time().plus(entry.took()).isAfter(now.minus(RECENT)))
+                .toList();
+        List<FailedRepair> failures = new ArrayList<>();
+        Set<List<String>> seen = new HashSet<>();
+        for (int i = own.size() - 1; i >= 0; i--) {
+            AuditEntry entry = own.get(i);
+            if (entry.event().kind() == Kind.DONE && !isPartOfFailure(entry, own)) {
+                break;
+            }
+            if (entry.event().kind() == Kind.CHANGE
+                    && seen.add(meaning(entry.event().text(), entry.cluster()))
+                    && hasFailed(entry)
+                    && isUnchanged(own, i, fingerprint(evidence))) {
+                failures.add(new FailedRepair(entry));
+            }
+        }
+        return failures;
+    }
+
+    /** A plan that only skipped members has done the rest, so it counts as failed only if the cluster is also as it was before. */
+    private static boolean isUnchanged(List<AuditEntry> log, int index, String fingerprint) {
+        List<AuditEntry> until = log.subList(0, index + 1);
+        boolean completed = until.stream()
+                .anyMatch(entry -> entry.event().kind() == Kind.DONE
+                        && !entry.time().isBefore(log.get(index).time()));
+        return firstAssessmentHas(log.subList(index, log.size()), fingerprint)
+                && (!completed || firstAssessmentHas(until.reversed(), fingerprint));
+    }
+
+    private static boolean firstAssessmentHas(List<AuditEntry> entries, String fingerprint) {
+        return entries.stream()
+                .filter(entry -> entry.event().kind() == Kind.ASSESSMENT)
+                .limit(1)
+                .flatMap(entry -> AuditNote.STATE.in(entry.event()).stream())
+                .allMatch(fingerprint::equals);
+    }
+
+    /** A checksum of the facts that a repair can change. Times and revisions are excluded, because they change by themselves. */
+    public static String fingerprint(ClusterEvidence evidence) {
+        List<Object> facts = new ArrayList<>(List.of(
+                evidence.quorum(),
+                evidence.state().map(ClusterState::alarms),
+                evidence.state().map(ClusterState::versions),
+                evidence.allExpired().size(),
+                evidence.recovery().map(UnfinishedRecovery::phase)));
+        for (MemberEvidence member : evidence.members()) {
+            facts.add(List.of(
+                    member.name(),
+                    evidence.conditionOf(member),
+                    member.diskFull(),
+                    member.misconfigured(),
+                    member.host().map(HostEvidence::clockWrong),
+                    member.known().map(KnownLogLine::text),
+                    member.findings().map(found -> found.installation().canRun()),
+                    member.findings()
+                            .map(found -> found.certificates().rejected().size())));
+        }
+        return Integer.toHexString(facts.toString().hashCode());
+    }
+
+    private static boolean isPartOfFailure(AuditEntry planEnd, List<AuditEntry> log) {
+        return log.subList(log.indexOf(planEnd), log.size()).stream()
+                .filter(entry -> entry.event().kind() == Kind.CHANGE)
+                .limit(1)
+                .anyMatch(FailedRepair::hasFailed);
+    }
+
+    /** A line that was declined, interrupted or mistyped has not been tried. */
+    private static boolean hasFailed(AuditEntry run) {
+        return Stream.of(ExitCode.OK, ExitCode.INTERRUPTED, ExitCode.BAD_ARGUMENTS)
+                .noneMatch(code -> code.status() == run.status());
+    }
+
+    /** The words before the first flag without the name of the cluster, and the decisive flags. */
+    private static List<String> meaning(String line, String cluster) {
+        List<String> words = List.of(line.split("[ =]+"));
+        Stream<String> command =
+                words.stream().takeWhile(word -> !word.startsWith("-")).filter(word -> !word.equals(cluster));
+        Stream<String> flags = IntStream.range(1, words.size())
+                .filter(i -> DECISIVE.contains(words.get(i - 1)))
+                .mapToObj(i -> words.get(i - 1) + " " + words.get(i))
+                .sorted();
+        return Stream.concat(command, flags).toList();
+    }
+
+    /** Whether {@code command} is the same repair. */
+    public boolean matches(String command) {
+        return meaning(run.event().text(), run.cluster()).equals(meaning(command, run.cluster()));
+    }
+
+    public Optional<String> error() {
+        return AuditNote.ERROR.in(run.event());
+    }
+
+    public Optional<String> hint() {
+        return AuditNote.HINT.in(run.event());
+    }
+
+    /** Whether it failed because etcd exited after it was started. */
+    public boolean etcdExited() {
+        return AuditNote.CAUSE.in(run.event()).equals(Optional.of(Refusal.PROCESS_EXITED.name()));
+    }
+
+    public Duration age(Instant now) {
+        return Duration.between(run.time().plus(run.took()), now);
+    }
+}

@@ -1,0 +1,46 @@
+package dev.quorate.diagnosis.evidence;
+
+import dev.quorate.cluster.records.Replacement;
+import dev.quorate.diagnosis.result.SeenDiagnosis;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What this machine has recorded about recent events in a cluster.
+ *
+ * @param now the time at which the records were read
+ * @param remembered earlier findings that the endpoints do not show
+ * @param failures commands that have failed, while the cluster is still as they left it; the newest first
+ * @param retired whether a member that answers was excluded by a recovery
+ * @param recoveryOpen whether a recovery was begun and is not complete
+ * @param replacements those of members without hosts that were begun and are not complete
+ * @param snapshot what a cluster without a cluster file can be restored from
+ */
+public record LocalRecords(
+        Instant now,
+        List<SeenDiagnosis> remembered,
+        List<FailedRepair> failures,
+        boolean retired,
+        boolean recoveryOpen,
+        List<Replacement> replacements,
+        Optional<RestorableSnapshot> snapshot) {
+    public static final LocalRecords NONE = new LocalRecords(Instant.EPOCH, List.of(), List.of(), false, false);
+
+    public LocalRecords(
+            Instant now,
+            List<SeenDiagnosis> remembered,
+            List<FailedRepair> failures,
+            boolean retired,
+            boolean recoveryOpen) {
+        this(now, remembered, failures, retired, recoveryOpen, List.of(), Optional.empty());
+    }
+
+    public LocalRecords with(List<Replacement> open, Optional<RestorableSnapshot> source) {
+        return new LocalRecords(now, remembered, failures, retired, recoveryOpen, open, source);
+    }
+
+    public LocalRecords with(List<FailedRepair> failed) {
+        return new LocalRecords(now, remembered, failed, retired, recoveryOpen, replacements, snapshot);
+    }
+}

@@ -1,0 +1,150 @@
+package dev.quorate.diagnosis.evidence;
+
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.ProbeResult;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Everything known about one member.
+ *
+ * @param state how the cluster sees it; empty if no member answers, or the cluster does not know it
+ * @param listed whether it is in the member list; true as well if there is no member list
+ * @param host empty if its host does not answer, or is not known
+ * @param trouble why its host does not answer, or why its files cannot be read; empty if all is well, or the host is not known
+ * @param findings empty if it serves with a quorum, its host does not answer, or its files cannot be read
+ */
+public record MemberEvidence(
+        String name,
+        Optional<MemberState> state,
+        boolean listed,
+        Optional<HostEvidence> host,
+        String trouble,
+        Optional<MemberFindings> findings) {
+
+    /** @param clusterId of the cluster; empty if not known */
+    public MemberCondition condition(Optional<Long> clusterId) {
+        if (state.filter(MemberState::healthy).isPresent()) {
+            return MemberCondition.SERVES;
+        }
+        if (ProbeResult.refusalAmong(state.flatMap(MemberState::failure).stream())
+                .isPresent()) {
+            return MemberCondition.REFUSES;
+        }
+        if (findings.isPresent()) {
+            return found(findings.get(), clusterId);
+        }
+        if (answers()) {
+            return MemberCondition.NO_LEADER;
+        }
+        if (host.isPresent()) {
+            return MemberCondition.UNREADABLE;
+        }
+        return trouble.isEmpty() ? MemberCondition.SILENT : MemberCondition.HOST_SILENT;
+    }
+
+    private MemberCondition found(MemberFindings files, Optional<Long> clusterId) {
+        if (files.data().isEmpty()) {
+            return MemberCondition.EMPTY;
+        }
+        DataDirectory data = files.data().get();
+        if (!data.startable()) {
+            return MemberCondition.DAMAGED;
+        }
+        if (clusterId.filter(id -> id != data.clusterId()).isPresent()) {
+            return MemberCondition.FOREIGN;
+        }
+        if (!listed) {
+            return MemberCondition.NOT_LISTED;
+        }
+        boolean runs = host.filter(found -> found.service() == State.RUNNING).isPresent();
+        if (answers()) {
+            return MemberCondition.NO_LEADER;
+        }
+        return runs ? MemberCondition.RUNS : MemberCondition.STOPPED;
+    }
+
+    boolean answers() {
+        return state.flatMap(MemberState::status).isPresent();
+    }
+
+    /** Whether it is a voting member, as far as is known. */
+    public boolean votes() {
+        return state.map(MemberState::votes)
+                .orElseGet(() -> data().filter(DataDirectory::isLearner).isEmpty());
+    }
+
+    public Optional<DataDirectory> data() {
+        return findings.flatMap(MemberFindings::data);
+    }
+
+    /** What its last log line means. Empty if that line reports a fault that was checked now and is gone. */
+    public Optional<KnownLogLine> known() {
+        return lastLine().filter(line -> !isGone(line));
+    }
+
+    /** Whether it stopped on a full disk that has room again. */
+    public boolean diskWasFull() {
+        return lastLine()
+                .filter(KnownLogLine::reportsFullDisk)
+                .filter(this::isGone)
+                .isPresent();
+    }
+
+    private Optional<KnownLogLine> lastLine() {
+        return findings.flatMap(found -> KnownLogLine.in(found.reason()));
+    }
+
+    private boolean isGone(KnownLogLine line) {
+        if (line.reportsFullDisk()) {
+            return host.filter(HostEvidence::knowsFree).isPresent() && !diskFull();
+        }
+        return line.reportsUsedPort()
+                && findings.stream()
+                        .allMatch(found -> found.installation().portHolders().isEmpty());
+    }
+
+    /** Whether its configuration or unit is not as the cluster file wants it. */
+    public boolean misconfigured() {
+        return findings.filter(found -> !found.differences().isEmpty()).isPresent();
+    }
+
+    public MemberEvidence with(DataDirectory data) {
+        return new MemberEvidence(name, state, listed, host, trouble, findings.map(found -> found.with(data)));
+    }
+
+    public static List<String> names(List<MemberEvidence> members) {
+        return members.stream().map(MemberEvidence::name).toList();
+    }
+
+    /** A member of which only the answer of its endpoint is known. */
+    public static MemberEvidence withoutHost(MemberState state) {
+        return new MemberEvidence(state.name(), Optional.of(state), true, Optional.empty(), "", Optional.empty());
+    }
+
+    /** What other systems have to do with it. */
+    public ExternalManagement custody() {
+        return findings.map(MemberFindings::custody).orElse(ExternalManagement.OWN);
+    }
+
+    /** The version of etcd that it runs, or else would start. */
+    public Optional<String> version() {
+        return state.flatMap(MemberState::status)
+                .map(EndpointStatus::version)
+                .or(() -> findings.flatMap(found -> found.installation().version())
+                        .map(String::valueOf));
+    }
+
+    /** Whether it has a database, but no file of its write-ahead log. */
+    public boolean lacksLog() {
+        return data().filter(data -> !data.log().exists()).isPresent();
+    }
+
+    public boolean diskFull() {
+        return host.filter(HostEvidence::diskFull).isPresent();
+    }
+}

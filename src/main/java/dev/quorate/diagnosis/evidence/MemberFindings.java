@@ -1,0 +1,74 @@
+package dev.quorate.diagnosis.evidence;
+
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.backup.schedule.ScheduleStatus;
+import dev.quorate.change.stages.MemberSteps;
+import dev.quorate.change.step.member.EditScope;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.LogReason;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the files of a member that does not serve say.
+ *
+ * @param data empty if it has none
+ * @param reason the fatal line at the end of its log, if its process ended with one; else empty
+ * @param differences the files that are not as the cluster file wants them
+ * @param lastBackup the time of the newest scheduled snapshot on its host
+ */
+public record MemberFindings(
+        Optional<DataDirectory> data,
+        String reason,
+        List<String> differences,
+        CertificateFindings certificates,
+        MemberInstallation installation,
+        Optional<Instant> lastBackup,
+        ExternalManagement custody) {
+
+    public MemberFindings {
+        differences = List.copyOf(differences);
+    }
+
+    public static MemberFindings of(NodeLayout layout, State service, KnownCluster cluster, Clock clock)
+            throws InterruptedException {
+        Node node = layout.node();
+        Optional<DataDirectory> data = MemberData.of(node);
+        return new MemberFindings(
+                data,
+                service == State.DEAD ? LogReason.fatal(node).orElse("") : "",
+                cluster.isNew() ? List.of() : differences(layout),
+                CertificateFindings.of(layout, cluster.pki(clock), clock.instant()),
+                MemberInstallation.of(node, service),
+                ScheduleStatus.of(layout).flatMap(ScheduleStatus::age).map(clock.instant()::minus),
+                ExternalManagement.of(layout, data));
+    }
+
+    public MemberFindings with(DataDirectory other) {
+        return new MemberFindings(
+                Optional.of(other), reason, differences, certificates, installation, lastBackup, custody);
+    }
+
+    private static List<String> differences(NodeLayout layout) throws InterruptedException {
+        List<String> differences = new ArrayList<>();
+        if (differs(MemberSteps.writeConfiguration(layout, "", EditScope.EVERYTHING))) {
+            differences.add("etcd's configuration");
+        }
+        if (differs(MemberSteps.writeUnit(layout, EditScope.EVERYTHING))) {
+            differences.add(layout.node().isPod() ? "its manifest" : "the unit");
+        }
+        return differences;
+    }
+
+    private static boolean differs(Step step) throws InterruptedException {
+        return !(step.inspect() instanceof StepState.Done);
+    }
+}

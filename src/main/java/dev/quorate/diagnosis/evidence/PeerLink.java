@@ -1,0 +1,32 @@
+package dev.quorate.diagnosis.evidence;
+
+import dev.quorate.adapter.etcd.Endpoint;
+
+/**
+ * The result of one attempt to connect to the peer URL of a member.
+ *
+ * @param from the member whose host made the attempt; empty if this machine made it
+ * @param to the member that {@code url} belongs to
+ * @param detail the error that the host reported, if any
+ */
+public record PeerLink(String from, String to, Endpoint url, Result result, String detail) {
+
+    /** What happened to the attempt. */
+    public enum Result {
+        CONNECTED,
+        /** The attempt succeeded, but the data on an older connection between the two members is not being acknowledged. */
+        STALLED,
+        /** Nothing listens there, or a firewall rejects the connection. */
+        REFUSED,
+        /** The attempt timed out, or there is no route. */
+        UNREACHABLE,
+        NAME_UNRESOLVED,
+        /** The attempt could not be made. */
+        UNKNOWN
+    }
+
+    /** Whether the attempt was made on the host of a member. What this machine sees proves nothing about these hosts. */
+    public boolean fromMember() {
+        return !from.isEmpty();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.quorate.diagnosis.evidence;
+
+import dev.quorate.diagnosis.evidence.PeerLink.Result;
+import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.diagnosis.result.Observation.Subject;
+import java.util.List;
+
+/** The attempts to connect to the peer URLs of the members. */
+public record PeerNetwork(List<PeerLink> links) {
+
+    public static final PeerNetwork NONE = new PeerNetwork(List.of());
+
+    public PeerNetwork {
+        links = List.copyOf(links);
+    }
+
+    /** A member does not need to resolve its own name once it has data. */
+    public List<PeerLink> unresolved() {
+        return links.stream()
+                .filter(link ->
+                        link.result() == Result.NAME_UNRESOLVED && !link.from().equals(link.to()))
+                .toList();
+    }
+
+    /**
+     * The attempts that the network has stopped. A refusal counts only if the port is known to be open.
+     *
+     * @param answering the members that answered at their client port before the attempts
+     */
+    public List<PeerLink> blocked(List<String> answering) {
+        return links.stream()
+                .filter(link -> !link.from().equals(link.to()))
+                .filter(link -> link.result() == Result.UNREACHABLE
+                        || (link.result() == Result.REFUSED && answering.contains(link.to()) && listens(link.to())))
+                .toList();
+    }
+
+    private boolean listens(String member) {
+        return links.stream()
+                .anyMatch(link ->
+                        link.from().equals(member) && link.to().equals(member) && link.result() == Result.CONNECTED);
+    }
+
+    /** For each host that made attempts: whether it reaches all other members. */
+    List<Observation> observations(List<String> answering) {
+        return links.stream()
+                .filter(PeerLink::fromMember)
+                .map(PeerLink::from)
+                .distinct()
+                .map(member -> observation(member, answering))
+                .toList();
+    }
+
+    private Observation observation(String member, List<String> answering) {
+        for (PeerLink link : links) {
+            if (link.from().equals(member) && link.result() == Result.UNKNOWN) {
+                return Observation.unknown(Subject.PEER_CONNECTIONS, member, link.detail());
+            }
+        }
+        boolean failed = unresolved().stream().anyMatch(link -> link.from().equals(member))
+                || blocked(answering).stream().anyMatch(link -> link.from().equals(member));
+        return Observation.of(Subject.PEER_CONNECTIONS, member, !failed);
+    }
+}

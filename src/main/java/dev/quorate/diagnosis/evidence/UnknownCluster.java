@@ -1,0 +1,91 @@
+package dev.quorate.diagnosis.evidence;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.remote.ReadOnlyHost;
+import dev.quorate.adoption.HostAdopter;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.SshSpec;
+import dev.quorate.model.spec.TlsMode;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.SpecWriter;
+import dev.quorate.session.ConnectionFlags;
+import dev.quorate.session.StateDirectory;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A cluster without a cluster file, known only by its endpoints or by its hosts.
+ *
+ * @param name that its file would get
+ * @param hosts for SSH: those that the operator has named, else those of the endpoints
+ * @param flags what else is needed to adopt it, each with a space before it
+ * @param connection the flags that other commands need to connect to it; empty if the session has them
+ */
+public record UnknownCluster(String name, List<String> hosts, String flags, String connection) {
+    public static final Flag<List<String>> HOSTS = Flag.list(
+            "hosts", ValueTypes.TEXT.named("address"), "hosts of a cluster that has no cluster file; one is enough");
+    public static final Flag<Optional<String>> SSH_USER =
+            Flag.optional("ssh-user", ValueTypes.TEXT.named("user"), "with --hosts: the SSH user");
+    public static final Flag<Optional<String>> UNIT = Flag.optional(
+            "unit",
+            ValueTypes.TEXT.named("unit"),
+            "with --hosts: the systemd unit that starts etcd, if it is not found automatically");
+
+    /**
+     * @param settings how the operator connects to it
+     * @param standing whether later lines connect in the same way
+     */
+    public static UnknownCluster of(String name, EtcdSettings settings, boolean standing) {
+        List<String> hosts =
+                settings.endpoints().stream().map(Endpoint::host).distinct().toList();
+        return new UnknownCluster(
+                name, hosts, ConnectionFlags.of(settings.tls()), standing ? "" : ConnectionFlags.of(settings));
+    }
+
+    /** With what {@code line} says about its hosts. */
+    public UnknownCluster with(Values line) {
+        String access =
+                ConnectionFlags.flag("ssh-user", line.get(SSH_USER)) + ConnectionFlags.flag("unit", line.get(UNIT));
+        return new UnknownCluster(
+                name, line.get(HOSTS).isEmpty() ? hosts : line.get(HOSTS), access + flags, connection);
+    }
+
+    /** Reads what its cluster file would say from its hosts. Nothing is written. */
+    public KnownCluster find(Values line, ClusterHosts connections, StateDirectory home) throws InterruptedException {
+        SshSpec ssh = line.get(SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
+        try (ClusterHosts.Hosts open = connections.open(
+                ClusterSpec.of(name, HostAdopter.unnamed(hosts)).withSsh(ssh))) {
+            ClusterSpec spec = new HostAdopter(member -> new ReadOnlyHost(open.of(member)), line.get(UNIT), ssh)
+                    .adopt(name, hosts)
+                    .spec();
+            ClusterDirectory unused = new ClusterDirectory(home.cluster(name));
+            return new KnownCluster(ClusterDocument.parse(unused.file(), SpecWriter.write(spec, name)), spec, unused);
+        }
+    }
+
+    /** With what adopting {@code found} needs besides: a client certificate, if {@code settings} have none. */
+    public UnknownCluster asFound(ClusterSpec found, EtcdSettings settings) {
+        boolean lacks = found.tls().clients() == TlsMode.MUTUAL
+                && settings.tls().certificate().isEmpty()
+                && !found.service().hasPods();
+        return lacks ? new UnknownCluster(name, hosts, flags + " --copy-certificate", connection) : this;
+    }
+
+    /** What a command needs to connect besides {@code --endpoints}, which {@link ConnectionFlags} puts first. */
+    public String certificates() {
+        return connection.replaceFirst("^ --endpoints \\S+", "");
+    }
+
+    /** The flags with which {@code recover} and {@code cluster adopt} reach its hosts. */
+    public String reach() {
+        return " --hosts " + Quoting.of(String.join(",", hosts)) + flags;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.quorate.diagnosis.result;
+
+import dev.quorate.kernel.output.Tree;
+import java.util.Locale;
+
+/**
+ * A reason for a diagnosis.
+ *
+ * @param member the member that it is about; empty if it is about the cluster, or about several members
+ * @param observed true for a fact that was checked, false for a guess
+ * @param text the whole sentence, including the name of the member
+ */
+public record Cause(Kind kind, String member, boolean observed, String text) {
+    /** What a cause is about. The names are stable, because they appear in JSON. */
+    public enum Kind {
+        NO_ANSWER,
+        HOST_UNREACHABLE,
+        FILES_UNREADABLE,
+        DISK_FULL,
+        SLOW_DISK,
+        CLOCK_WRONG,
+        DATA_DAMAGED,
+        DATA_DIFFERS,
+        ALARM,
+        QUOTA,
+        PORT_IN_USE,
+        NAME_UNRESOLVED,
+        PEER_UNREACHABLE,
+        PEER_STALLED,
+        WILDCARD_URL,
+        SETTING_REFUSED,
+        WRONG_OWNER,
+        STRAY_FILES,
+        PROGRAM_MISSING,
+        LOG_ENTRY,
+        CONFIGURATION_DIFFERS,
+        MANIFEST_MOVED,
+        HOST_OBSTACLE,
+        LEARNER,
+        REMOVED_MEMBER,
+        STARTED_ALONE,
+        CUT_OFF,
+        HIDDEN_MEMBERS,
+        SEPARATE_CLUSTER,
+        LOGIN_REFUSED,
+        CERTIFICATE_EXPIRED,
+        CERTIFICATE_REJECTED,
+        VERSION,
+        REVISION_FELL,
+        MEMBER_AHEAD,
+        MASS_DELETION,
+        RECOVERY_OPEN,
+        API_SERVER_STOPPED,
+        REPLACEMENT_OPEN,
+        SNAPSHOT,
+        REPAIR_FAILED,
+        FOUND_EARLIER;
+
+        public String id() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** A fact about the cluster. */
+    public static Cause fact(Kind kind, String text) {
+        return new Cause(kind, "", true, text);
+    }
+
+    /** A fact about one member. */
+    public static Cause fact(Kind kind, String member, String text) {
+        return new Cause(kind, member, true, member + ": " + text);
+    }
+
+    /** Something about one member that is likely, but was not checked. */
+    public static Cause guess(Kind kind, String member, String text) {
+        return new Cause(kind, member, false, member + ": probably " + text);
+    }
+
+    public Tree tree() {
+        Tree.Builder fields = Tree.fields().put("kind", kind.id());
+        if (!member.isEmpty()) {
+            fields.put("member", member);
+        }
+        return fields.put("certainty", observed ? "fact" : "guess")
+                .put("text", text)
+                .build();
+    }
+}

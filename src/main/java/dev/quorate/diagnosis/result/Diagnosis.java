@@ -1,0 +1,82 @@
+package dev.quorate.diagnosis.result;
+
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.advice.AdviceOrder;
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.kernel.output.Tree;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The state of a cluster, how serious it is, and what to do. The prompt, {@code status}, {@code doctor} and {@code recover} all
+ * show this. It is the result of the table of rules in {@code dev.quorate.diagnosis.rules}.
+ *
+ * @param advice the recommended steps in their order, then the alternatives; empty if there is nothing to do
+ * @param unchecked what this diagnosis says nothing about
+ * @param conditions all conditions that were found, of which {@code condition} is the most important
+ */
+public record Diagnosis(
+        ClusterCondition condition,
+        Severity severity,
+        List<Cause> causes,
+        List<Advice> advice,
+        List<Observation> unchecked,
+        List<ClusterCondition> conditions) {
+
+    public Diagnosis {
+        if (condition == ClusterCondition.HEALTHY && severity == Severity.BLOCKER) {
+            throw new IllegalArgumentException("a blocker needs a condition other than healthy");
+        }
+        causes = List.copyOf(causes);
+        advice = AdviceOrder.of(advice);
+        unchecked = List.copyOf(unchecked);
+        conditions = List.copyOf(conditions);
+    }
+
+    /** A diagnosis that consists only of {@code condition}. */
+    public static Diagnosis of(ClusterCondition condition) {
+        return new Diagnosis(condition, condition.severity(), List.of(), List.of(), List.of(), List.of(condition));
+    }
+
+    public boolean healthy() {
+        return condition == ClusterCondition.HEALTHY;
+    }
+
+    /** The texts of the causes. */
+    public List<String> reasons() {
+        return causes.stream().map(Cause::text).toList();
+    }
+
+    /** The steps that can be taken now: no alternative, and no step whose precondition nobody has confirmed. */
+    public List<Advice> steps() {
+        return AdviceOrder.next(advice);
+    }
+
+    /** The {@link #steps} in one line; empty if there are none. */
+    public String next() {
+        return steps().stream().map(Advice::instruction).collect(Collectors.joining(", then "));
+    }
+
+    /** The worst outage among the conditions. It decides the exit status of {@code status}. */
+    public Outage outage() {
+        return conditions.stream().map(ClusterCondition::outage).reduce(Outage.NONE, Outage::worse);
+    }
+
+    /** For programs: that of a finding, or {@code none}. */
+    public String severityWord() {
+        return healthy() && severity == Severity.NOTE ? "none" : severity.word();
+    }
+
+    /** The same fields in the output of every command. */
+    public Tree tree() {
+        return Tree.fields()
+                .put("condition", condition.word())
+                .put("severity", severityWord())
+                .put("next", next())
+                .put("id", condition.id())
+                .put(
+                        "not_checked",
+                        Tree.array(unchecked.stream().map(Observation::tree).toList()))
+                .build();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quorate.diagnosis.rules;
+
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.FailedRepair;
+import dev.quorate.diagnosis.evidence.MemberCondition;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.diagnosis.result.Outage;
+import dev.quorate.diagnosis.result.SeenDiagnosis;
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.session.audit.AuditEvent;
+import dev.quorate.session.audit.AuditNote;
+import dev.quorate.session.health.ClusterState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The result of {@link DiagnosisRules}.
+ *
+ * @param findings the verdict of each rule that has found a fault, in the order of the table
+ */
+public record Assessment(ClusterEvidence evidence, Diagnosis diagnosis, List<Diagnosis> findings) {
+    public ClusterCondition condition() {
+        return diagnosis.condition();
+    }
+
+    public MemberCondition conditionOf(MemberEvidence member) {
+        return condition() == ClusterCondition.SPLIT
+                ? new ClusterSides(evidence).conditionOf(member)
+                : evidence.conditionOf(member);
+    }
+
+    /** For the audit log: the condition, its reasons and the recommendation. */
+    public AuditEvent event() {
+        List<String> notes = new ArrayList<>();
+        evidence.members().stream()
+                .filter(member -> conditionOf(member) != MemberCondition.SERVES)
+                .forEach(member ->
+                        notes.add(member.name() + ": " + conditionOf(member).text()));
+        notes.addAll(diagnosis.reasons());
+        diagnosis.steps().forEach(step -> notes.add("recommended: " + step.text()));
+        if (!diagnosis.healthy()) {
+            notes.add(AuditNote.STATE.of(FailedRepair.fingerprint(evidence)));
+        }
+        return AuditEvent.of(AuditEvent.Kind.ASSESSMENT, condition().text(), notes);
+    }
+
+    /** Records the findings that the endpoints do not show. An earlier finding stays if it could not be checked again. */
+    public void remember(ClusterDirectory home, Instant now) {
+        if (evidence.state().isEmpty()) {
+            return;
+        }
+        ClusterState state = evidence.state().get();
+        Map<ClusterCondition, SeenDiagnosis> kept = new LinkedHashMap<>();
+        RecordRules.unsettled(evidence).forEach(seen -> kept.put(seen.condition(), seen));
+        hidden(DiagnosisRules.diagnose(state))
+                .forEach((condition, severity) ->
+                        kept.putIfAbsent(condition, SeenDiagnosis.found(state, condition, severity, now)));
+        SeenDiagnosis.replace(home, List.copyOf(kept.values()));
+    }
+
+    /** @param shown what the endpoints alone show */
+    private Map<ClusterCondition, Severity> hidden(Diagnosis shown) {
+        Map<ClusterCondition, Severity> hidden = new LinkedHashMap<>();
+        if (diagnosis.severity().compareTo(shown.severity()) > 0) {
+            hidden.put(condition(), diagnosis.severity());
+        }
+        // In a split, the other findings mix the members of two clusters.
+        if (condition() != ClusterCondition.SPLIT) {
+            findings.stream()
+                    .filter(finding -> !shown.conditions().contains(finding.condition()) || isDifferingData(finding))
+                    .forEach(finding -> hidden.putIfAbsent(finding.condition(), finding.severity()));
+        }
+        // The prompt shows by itself whether there is a quorum.
+        hidden.keySet()
+                .removeIf(condition -> condition.rememberedUntil().isEmpty()
+                        || (!evidence.quorum() && condition.outage() == Outage.NO_QUORUM));
+        return hidden;
+    }
+
+    /** The data still differs after somebody has disarmed the alarm. */
+    private static boolean isDifferingData(Diagnosis finding) {
+        return finding.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.DATA_DIFFERS);
+    }
+}

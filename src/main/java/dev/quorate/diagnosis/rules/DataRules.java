@@ -1,0 +1,172 @@
+package dev.quorate.diagnosis.rules;
+
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.advice.AdviceText;
+import dev.quorate.diagnosis.advice.Loss;
+import dev.quorate.diagnosis.advice.Precondition;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.MemberCondition;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.HashVerdict;
+import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.RevisionGap;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Rules for a cluster that serves wrong data. */
+final class DataRules {
+    private DataRules() {}
+
+    /** A member with writes that the majority lacks. */
+    private record Holder(String name, long revision) {}
+
+    /**
+     * The cluster serves older data than it had. If a majority of the members lose their data and are started again, as systemd does
+     * by itself, they create an empty cluster with the same ID and the same members. It looks healthy, and a member that still has the
+     * data looks like the broken one.
+     */
+    static Optional<Verdict> olderData(ClusterEvidence evidence, ClusterState state) {
+        RevisionGap gap = evidence.serving().hashes().gap();
+        Optional<Long> served =
+                gap.affectsHalf() ? Optional.of(Collections.max(gap.behind().values())) : state.leaderRevision();
+        if (served.isEmpty()) {
+            return Optional.empty();
+        }
+        long majority = served.get();
+        Optional<Holder> holder = evidence.members().stream()
+                .flatMap(member ->
+                        revisionOf(evidence, member, majority)
+                                .map(revision -> new Holder(member.name(), revision))
+                                .stream())
+                .filter(each -> each.revision() > majority)
+                .max(Comparator.comparingLong(Holder::revision));
+        if (holder.isPresent()) {
+            return held(evidence, majority, holder.get());
+        }
+        return gap.exists()
+                ? Optional.empty()
+                : evidence.fallenFrom().flatMap(earlier -> gone(evidence, majority, earlier));
+    }
+
+    /**
+     * Empty if a higher revision would prove nothing: other clusters have their own, and a member may have caught up since the
+     * leader was asked.
+     */
+    private static Optional<Long> revisionOf(ClusterEvidence evidence, MemberEvidence member, long majority) {
+        MemberCondition condition = evidence.conditionOf(member);
+        if (condition == MemberCondition.SERVES) {
+            return evidence.serving().hashes().gap().affectsHalf()
+                    ? member.state()
+                            .flatMap(MemberState::status)
+                            .map(status -> status.header().revision())
+                    : Optional.empty();
+        }
+        boolean idle = condition == MemberCondition.STOPPED || condition == MemberCondition.NO_LEADER;
+        return member.data()
+                .filter(data -> data.startable() || data.part().isPresent())
+                .map(data -> data.startable() ? data.revision() : data.highestRevision())
+                .filter(revision ->
+                        evidence.fallenFrom().isPresent() || (idle && RevisionRecord.isFarLess(majority, revision)));
+    }
+
+    private static Optional<Verdict> held(ClusterEvidence evidence, long majority, Holder holder) {
+        var rebuild = new RebuildAdvice(evidence);
+        List<Advice> sides = List.of(
+                rebuild.continueFrom(holder.name()),
+                rebuild.ifHostsGone(new MemberAdvice(evidence).rebuild(holder.name())));
+        boolean startedEmpty =
+                evidence.fallenFrom().isPresent() || RevisionRecord.isFarLess(majority, holder.revision());
+        List<Advice> advice = new ArrayList<>(rebuild.startHosts());
+        if (hasSnapshotAbove(evidence, holder.revision())) {
+            rebuild.restore().ifPresent(advice::add);
+        }
+        advice.addAll(startedEmpty ? sides : sides.reversed());
+        String text = "%s is at revision %d, but the majority is only at revision %d"
+                .formatted(holder.name(), holder.revision(), majority);
+        return Verdict.of(
+                ClusterCondition.OLDER_DATA,
+                List.of(new Cause(Cause.Kind.MEMBER_AHEAD, holder.name(), true, text)),
+                advice);
+    }
+
+    private static boolean hasSnapshotAbove(ClusterEvidence evidence, long revision) {
+        return evidence.snapshot().filter(last -> last.revision() > revision).isPresent();
+    }
+
+    private static Optional<Verdict> gone(ClusterEvidence evidence, long revision, RevisionRecord earlier) {
+        var rebuild = new RebuildAdvice(evidence);
+        List<Advice> advice = new ArrayList<>(rebuild.startHosts());
+        if (!hasSnapshotAbove(evidence, revision)) {
+            advice.add(evidence.advise(Action.LIST_SNAPSHOTS));
+        }
+        // New writes may have raised its revision above that of a snapshot whose data it lacks.
+        rebuild.restore().ifPresent(advice::add);
+        advice.add(evidence.advise(Action.FORGET_REVISION, earlier.file().toString())
+                .losing(Loss.of(Loss.Kind.LATER_WRITES))
+                .onlyIf(Precondition.Kind.RESET_ON_PURPOSE));
+        String text = "the cluster is at revision %d, but it had reached revision %d at %s"
+                .formatted(revision, earlier.revision(), AdviceText.time(earlier.time()));
+        return Verdict.of(ClusterCondition.OLDER_DATA, List.of(Cause.fact(Cause.Kind.REVISION_FELL, text)), advice);
+    }
+
+    /** The hashes count more than the alarm: a corrupt leader raises it for the members that differ from itself. */
+    static Optional<Verdict> corrupt(ClusterEvidence evidence, ClusterState state) {
+        MemberHashes hashes = evidence.serving().hashes();
+        var members = new MemberAdvice(evidence);
+        Cause cause;
+        List<Advice> advice;
+        if (hashes.verdict() instanceof HashVerdict.Different different) {
+            cause = Cause.fact(Cause.Kind.DATA_DIFFERS, hashes.text(state.members()));
+            advice = members.rebuildOutvoted(state.members().stream()
+                    .filter(member -> member.endpoint()
+                            .filter(different.outvoted()::contains)
+                            .isPresent())
+                    .map(MemberState::name)
+                    .toList());
+        } else if (state.raised(Alarm.Type.CORRUPT)) {
+            cause = Cause.fact(Cause.Kind.ALARM, "the CORRUPT alarm is active");
+            advice = members.rebuildEach(alarmed(state, hashes));
+        } else {
+            return Optional.empty();
+        }
+        return Verdict.of(
+                ClusterCondition.CORRUPT, List.of(cause), advice.isEmpty() ? withoutSuspect(evidence, state) : advice);
+    }
+
+    /** Only those that are down, or that cannot be compared with a majority that agrees. */
+    private static List<String> alarmed(ClusterState state, MemberHashes hashes) {
+        boolean majority = hashes.hashes().size() >= state.votes().needed();
+        return state.members().stream()
+                .filter(member -> !member.healthy()
+                        || (majority
+                                && member.endpoint()
+                                        .filter(hashes.hashes()::containsKey)
+                                        .isEmpty()))
+                .filter(member -> state.alarmsOf(member).stream().anyMatch(alarm -> alarm.type() == Alarm.Type.CORRUPT))
+                .map(MemberState::name)
+                .toList();
+    }
+
+    /** A member that is down is repaired first, as its hash may decide. */
+    private static List<Advice> withoutSuspect(ClusterEvidence evidence, ClusterState state) {
+        List<MemberEvidence> stopped = evidence.members(MemberCondition.STOPPED::equals);
+        if (!stopped.isEmpty()) {
+            return Advice.inOrder(
+                    List.of(new MemberAdvice(evidence).start(stopped.getFirst()), evidence.advise(Action.DIAGNOSE)));
+        }
+        MemberHashes hashes = evidence.serving().hashes();
+        boolean same = hashes.verdict() instanceof HashVerdict.Same
+                && hashes.hashes().size() == state.members().size();
+        return List.of(evidence.advise(same ? Action.DISARM_ALARM : Action.COMPARE_HASHES));
+    }
+}

@@ -1,0 +1,101 @@
+package dev.quorate.diagnosis.rules;
+
+import static dev.quorate.diagnosis.rules.Rule.always;
+import static dev.quorate.diagnosis.rules.Rule.then;
+import static dev.quorate.diagnosis.rules.Rule.withQuorum;
+import static dev.quorate.diagnosis.rules.Rule.withoutQuorum;
+
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.LocalRecords;
+import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.session.health.ProbeResult;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The table of rules. To add a condition, add a constant to {@link ClusterCondition} and a rule to this table.
+ *
+ * <p>The first rule that matches names the condition and gives the advice. Later matches are findings too, and can raise the
+ * severity. The rules that begin with {@code then} add to the diagnosis, whatever its condition is.
+ */
+public final class DiagnosisRules {
+    private static final List<Rule> RULES = List.of(
+            // What keeps the members from working together, or from being seen.
+            always(SplitRules::restoredSeparately),
+            always(SplitRules::startedAlone),
+            always(SplitRules::oldCluster),
+            always(SplitRules::separateClusters),
+            always(AccessRules::lockedOut),
+            always(AccessRules::certificatesExpired),
+            always(AccessRules::certificatesRejected),
+            always(SplitRules::foreignEndpoints),
+            // What endangers data.
+            withQuorum(DataRules::olderData),
+            withQuorum(DataRules::corrupt),
+            // Why there is no quorum, from the cheapest repair to the most expensive.
+            withoutQuorum(QuorumRules::hostsUnknown),
+            withoutQuorum(QuorumRules::notCreated),
+            withoutQuorum(QuorumRules::unanswered),
+            withoutQuorum(LostDataRules::rolledBack),
+            withoutQuorum(LostDataRules::majorityBehind),
+            withoutQuorum(QuorumRules::moved),
+            withoutQuorum(QuorumRules::diskFull),
+            withoutQuorum(QuorumRules::misconfigured),
+            withoutQuorum(QuorumRules::leaderless),
+            withoutQuorum(QuorumRules::wrongOwner),
+            withoutQuorum(QuorumRules::stopped),
+            withoutQuorum(LostDataRules::unreadable),
+            withoutQuorum(LostDataRules::quorumLost),
+            withoutQuorum(LostDataRules::dataLost),
+            withoutQuorum(LostDataRules::nothingAnswers),
+            // What stops writes, then what costs votes, then what costs speed.
+            withQuorum(ServingRules::writesHang),
+            withQuorum(ServingRules::noSpace),
+            withQuorum(ServingRules::partlyHidden),
+            withQuorum(ServingRules::degraded),
+            withQuorum(ServingRules::cutOff),
+            withQuorum(ServingRules::fullDisk),
+            withQuorum(ServingRules::mixedVersions),
+            withQuorum(ServingRules::slowLeader),
+            withQuorum(ServingRules::healthy),
+            // What applies in addition.
+            then(RecordRules::foundEarlier),
+            then(RecoveryRules::unfinished),
+            then(LostDataRules::roomForRecovery),
+            then(LearnerRules::blockRejoin),
+            then(KubernetesRules::certificatesExpired),
+            then(KubernetesRules::apiServersStopped),
+            then(KubernetesRules::hostObstacles),
+            then(KubernetesRules::kubeletsExpired),
+            then(KubernetesNodeRules::reinstalled),
+            then(KubernetesNodeRules::notAdopted),
+            then(PeerRules::stalledConnections),
+            then(PeerRules::blockedPorts),
+            then(PeerRules::unresolvedNames),
+            then(PeerRules::seenFromHere),
+            then(RiskRules::quota),
+            then(RiskRules::clocks),
+            then(RiskRules::unverified),
+            then(RecordRules::recoveryOpen),
+            then(RecordRules::failedRepair),
+            then(EndpointRules::procedures),
+            then(EndpointRules::replacementOpen));
+
+    private DiagnosisRules() {}
+
+    public static Assessment assess(ClusterEvidence evidence) {
+        var diagnosis = new DiagnosisBuilder(evidence);
+        for (Rule rule : RULES) {
+            rule.addTo(diagnosis);
+        }
+        return diagnosis.assessment();
+    }
+
+    /** The diagnosis of {@code result} alone, without any record. */
+    public static Diagnosis diagnose(ProbeResult result) {
+        return assess(ClusterEvidence.ofEndpoints(
+                        result, "", ServingEvidence.NONE, Optional.empty(), LocalRecords.NONE))
+                .diagnosis();
+    }
+}

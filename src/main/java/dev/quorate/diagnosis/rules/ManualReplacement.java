@@ -1,0 +1,109 @@
+package dev.quorate.diagnosis.rules;
+
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.cluster.node.MemberIdentity;
+import dev.quorate.cluster.node.UnmanagedMember;
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.advice.Precondition;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.health.ClusterState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The steps by which an operator lets members join again without their data.
+ *
+ * @param members the member list of the cluster that they must join
+ */
+record ManualReplacement(ClusterEvidence evidence, List<Member> members) {
+
+    /** For members that do not answer. Only the operator can see whether their data is still usable. */
+    List<Advice> ofDown(List<String> down) {
+        return options(down, first -> first.onlyIf(Precondition.Kind.DATA_UNUSABLE, down));
+    }
+
+    /** For members that {@code recover member} would rebuild. Those that are {@code down} must leave as well. */
+    List<Advice> insteadOf(List<Advice> rebuilds, List<String> down) {
+        List<String> names = Stream.concat(rebuilds.stream().flatMap(step -> step.members().stream()), down.stream())
+                .distinct()
+                .toList();
+        Advice model = rebuilds.getFirst();
+        return options(
+                names,
+                first -> first.losing(model.loss()).onlyIfAlso(model).onlyIf(Precondition.Kind.DATA_UNUSABLE, down));
+    }
+
+    /** For learners that no replacement on this machine will promote. */
+    List<Advice> ofLearners() {
+        List<Advice> advice = new ArrayList<>();
+        ClusterState state = evidence.state().orElseThrow();
+        for (Member member : members) {
+            boolean recorded = evidence.records().replacements().stream()
+                    .anyMatch(record -> record.successor(state).is(member));
+            if (!member.started() && !recorded) {
+                List<String> id = List.of(member.hexId());
+                // The member list has no name for it yet, so the operator's own name replaces the placeholder.
+                List<Advice> steps =
+                        new ArrayList<>(start(UnmanagedMember.of("YOUR_MEMBER_NAME", member), id, members));
+                if (member.learner()) {
+                    steps.add(evidence.advise(Action.PROMOTE_LEARNER, id));
+                }
+                advice.addAll(Advice.inOrder(steps));
+            }
+        }
+        return advice;
+    }
+
+    private List<Advice> options(List<String> names, UnaryOperator<Advice> guard) {
+        List<Member> leaving = names.stream()
+                .flatMap(name -> members.stream().filter(member -> member.name().equals(name)))
+                .toList();
+        if (leaving.isEmpty()) {
+            return List.of();
+        }
+        var systems = new SystemProcedures(evidence, members);
+        return systems.ordered(systems.replacement(leaving), steps(leaving), guard);
+    }
+
+    /** etcd adds no member while another one is down, so all but the first leave at once, and are added one by one later. */
+    private List<Advice> steps(List<Member> leaving) {
+        List<Member> later = leaving.subList(1, leaving.size());
+        List<Member> present = new ArrayList<>(members);
+        present.removeAll(later);
+        List<Advice> steps = new ArrayList<>();
+        for (Member member : later) {
+            steps.add(evidence.advise(
+                    Action.REMOVE_MEMBER,
+                    List.of(member.name()),
+                    "removes the member temporarily; a later step adds it again"));
+        }
+        steps.add(evidence.advise(
+                Action.REPLACE_THROUGH_API, List.of(leaving.getFirst().name())));
+        steps.addAll(start(leaving.getFirst(), present));
+        for (Member member : later) {
+            List<String> name = List.of(member.name());
+            present.add(member);
+            steps.add(evidence.advise(Action.ADD_LEARNER, name, Quoting.of(String.join(",", member.peerUrls()))));
+            steps.addAll(start(member, present));
+            steps.add(evidence.advise(Action.PROMOTE_LEARNER, name));
+        }
+        return steps;
+    }
+
+    private List<Advice> start(Member member, List<Member> present) {
+        return start(UnmanagedMember.of(member.name(), member), List.of(member.name()), present);
+    }
+
+    private List<Advice> start(MemberIdentity member, List<String> name, List<Member> present) {
+        return List.of(
+                evidence.advise(Action.CLEAR_DATA, name),
+                evidence.advise(
+                        Action.START_AS_JOINING,
+                        name,
+                        member.joinVariables(present).toArray(String[]::new)));
+    }
+}

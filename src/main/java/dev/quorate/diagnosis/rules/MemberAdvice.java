@@ -1,0 +1,180 @@
+package dev.quorate.diagnosis.rules;
+
+import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.advice.Loss;
+import dev.quorate.diagnosis.advice.Precondition;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.MemberCondition;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.health.Role;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What to do about one member while the others have a quorum. */
+record MemberAdvice(ClusterEvidence evidence) {
+    Advice of(MemberEvidence member) {
+        List<String> name = List.of(member.name());
+        return switch (evidence.conditionOf(member)) {
+            case SERVES, REFUSES, UNSEEN, STOPPED -> start(member);
+            case NO_LEADER, RUNS ->
+                member.misconfigured() ? evidence.advise(Action.CONFIGURE_MEMBERS, name) : readLog(member);
+            case DAMAGED, FOREIGN, NOT_LISTED ->
+                rebuild(member.name()).onlyIf(Precondition.Kind.LOG_GONE, lackingLog(List.of(member)));
+            case EMPTY -> evidence.advise(Action.REPLACE_MEMBER, name);
+            case UNREADABLE -> evidence.advise(Action.MAKE_READABLE, name);
+            case HOST_SILENT -> evidence.advise(Action.REPLACE_HOST, name).onlyIf(Precondition.Kind.HOSTS_GONE, name);
+            case SILENT -> silent(member);
+        };
+    }
+
+    Advice readLog(MemberEvidence member) {
+        return readLogs(
+                List.of(member.name()),
+                "etcd is running on " + member.name()
+                        + ", but is not taking part in the cluster; its log may show why");
+    }
+
+    /** @param names empty for the logs of all members */
+    Advice readLogs(List<String> names, String why) {
+        String hosts = names.isEmpty() ? "" : " --hosts " + String.join(",", names);
+        return evidence.advise(evidence.hosts() ? Action.READ_LOGS : Action.READ_LOGS_ON_HOST, names, why, hosts);
+    }
+
+    private Advice silent(MemberEvidence member) {
+        boolean unstarted =
+                member.state().filter(state -> state.role() == Role.UNSTARTED).isPresent();
+        if (!unstarted && !evidence.hosts()) {
+            return checkHosts();
+        }
+        List<String> name = List.of(member.name());
+        return evidence.advise(
+                        Action.REMOVE_MEMBER,
+                        name,
+                        unstarted
+                                ? "removes the member, which was added but never joined"
+                                : "removes the member from the cluster")
+                .onlyIf(Precondition.Kind.MEMBER_GONE, name);
+    }
+
+    /** For a cluster whose hosts were not checked. */
+    Advice checkHosts() {
+        return evidence.unknown()
+                .map(unknown -> evidence.advise(Action.DIAGNOSE_OVER_SSH, unknown.reach()))
+                .orElseGet(() -> evidence.advise(Action.DIAGNOSE));
+    }
+
+    /** The repairs of all {@code broken} members: first those that only need a start, as the others may need their votes. */
+    List<Advice> steps(List<MemberEvidence> broken) {
+        List<Advice> steps = new ArrayList<>();
+        List<MemberEvidence> ordered = broken.stream()
+                .sorted(Comparator.comparing(evidence::conditionOf))
+                .toList();
+        List<MemberEvidence> joining = ordered.stream().filter(this::joinsAgain).toList();
+        for (MemberEvidence member : ordered) {
+            if (joining.indexOf(member) == 0) {
+                joining.stream()
+                        .skip(1)
+                        .filter(other -> other.listed() && other.votes())
+                        .map(this::removeFirst)
+                        .forEach(steps::add);
+            }
+            steps.addAll(
+                    KubernetesNodeRules.needsJoin(evidence, member)
+                            ? KubernetesNodeRules.replace(evidence, member)
+                            : List.of(of(member)));
+        }
+        return Advice.inOrder(steps);
+    }
+
+    private boolean joinsAgain(MemberEvidence member) {
+        MemberCondition condition = evidence.conditionOf(member);
+        return condition.needsData() || condition == MemberCondition.HOST_SILENT;
+    }
+
+    /** Older releases refuse to add a member while a voter is down, so none could be replaced. */
+    private Advice removeFirst(MemberEvidence member) {
+        Advice remove = removeForNow(member.name(), "etcd refuses to add a member while " + member.name() + " is down");
+        return evidence.conditionOf(member) == MemberCondition.HOST_SILENT
+                ? remove.onlyIf(Precondition.Kind.HOSTS_GONE, List.of(member.name()))
+                : remove.onlyIf(Precondition.Kind.LOG_GONE, lackingLog(List.of(member)));
+    }
+
+    private Advice removeForNow(String member, String why) {
+        return evidence.advise(
+                Action.REMOVE_MEMBER, List.of(member), why + "; the member's files are kept, and it joins again later");
+    }
+
+    /** Advice to start the stopped members. It says so if {@code cluster up} will fail for others. */
+    Advice startStopped() {
+        List<String> others = MemberEvidence.names(
+                evidence.members().stream().filter(this::joinsAgain).toList());
+        String rest = others.isEmpty() ? "" : ", then reports an error about " + String.join(", ", others);
+        return evidence.advise(Action.START_MEMBERS, evidence.names(MemberCondition.STOPPED), rest);
+    }
+
+    /** Their log may be on a disk that is not mounted. A repair would write a new log there, and the disk would hide it later. */
+    static List<String> lackingLog(List<MemberEvidence> members) {
+        return MemberEvidence.names(
+                members.stream().filter(MemberEvidence::lacksLog).toList());
+    }
+
+    /** What the log says to do, if the member exited by itself and the reason is known. */
+    Advice start(MemberEvidence member) {
+        if (member.diskFull()) {
+            return evidence.advise(Action.FREE_DISK_SPACE, List.of(member.name()));
+        }
+        return member.known()
+                .map(line -> known(member.name(), line))
+                .or(() -> repairOwners(List.of(member)).stream().findFirst())
+                .orElseGet(this::startStopped);
+    }
+
+    /** For those of {@code members} that are down and have data that another user owns. Equal commands are combined. */
+    List<Advice> repairOwners(List<MemberEvidence> members) {
+        Map<String, List<String>> hosts = new LinkedHashMap<>();
+        for (MemberEvidence member : members) {
+            member.findings()
+                    .flatMap(found -> found.installation().ownerRepair())
+                    .ifPresent(chown -> hosts.computeIfAbsent(chown.line(), _ -> new ArrayList<>())
+                            .add(member.name()));
+        }
+        return hosts.entrySet().stream()
+                .map(each -> evidence.advise(Action.REPAIR_OWNER, each.getValue(), Quoting.of(each.getKey())))
+                .toList();
+    }
+
+    private Advice known(String member, KnownLogLine line) {
+        Advice replace = evidence.advise(Action.REPLACE_MEMBER, List.of(member), line.cause() + "; ");
+        return switch (line.repair()) {
+            case REPLACE_MEMBER -> replace;
+            case REBUILD_MEMBER -> rebuild(member);
+            case OTHER ->
+                evidence.advise(Action.FOLLOW_LOG_REMEDY, List.of(member), line.remedyFor(member + evidence.scope()));
+        };
+    }
+
+    Advice rebuild(String member) {
+        return evidence.advise(Action.REBUILD_MEMBER, List.of(member)).losing(Loss.of(Loss.Kind.OWN_WRITES));
+    }
+
+    List<Advice> rebuildEach(List<String> members) {
+        return Advice.inOrder(members.stream().map(this::rebuild).toList());
+    }
+
+    /** A member is rebuilt only from members that all agree, so all but the first of {@code outvoted} leave before. */
+    List<Advice> rebuildOutvoted(List<String> outvoted) {
+        Stream<Advice> removals = outvoted.stream()
+                .skip(1)
+                .map(name ->
+                        removeForNow(name, "no member can be rebuilt while the data of " + name + " also differs"));
+        return Advice.inOrder(
+                Stream.concat(removals, rebuildEach(outvoted).stream()).toList());
+    }
+}

@@ -1,0 +1,119 @@
+package dev.quorate.diagnosis.rules;
+
+import dev.quorate.cluster.node.LogReason;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.HostEvidence;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.Cause.Kind;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.kernel.output.ByteSize;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the hosts say that the conditions of the members do not: full disks, wrong clocks, the end of a log. */
+final class MemberCauses {
+    private MemberCauses() {}
+
+    /** If another system runs etcd, its files are not where Quorate reads them, so they prove nothing. */
+    static List<Cause> of(ClusterEvidence evidence) {
+        if (!evidence.examined()
+                || evidence.members().stream()
+                        .anyMatch(member -> member.custody().foreign())) {
+            return List.of();
+        }
+        List<Cause> causes = new ArrayList<>();
+        evidence.silence().ifPresent(failure -> causes.add(Cause.fact(Kind.NO_ANSWER, failure.what())));
+        evidence.members().forEach(member -> causes.addAll(of(member)));
+        return causes;
+    }
+
+    private static List<Cause> of(MemberEvidence member) {
+        String name = member.name();
+        List<Cause> causes = new ArrayList<>();
+        if (!member.votes()) {
+            causes.add(Cause.fact(
+                    Kind.LEARNER, name, "it is a learner, so it does not vote until it is promoted (member promote)"));
+        }
+        if (!member.trouble().isEmpty()) {
+            causes.add(Cause.fact(
+                    member.host().isEmpty() ? Kind.HOST_UNREACHABLE : Kind.FILES_UNREADABLE, name, member.trouble()));
+        }
+        if (member.diskFull()) {
+            causes.add(Cause.fact(Kind.DISK_FULL, name, "its disk is full"));
+        }
+        member.host().ifPresent(host -> causes.addAll(of(name, host)));
+        member.state()
+                .flatMap(state -> state.member().wildcardClientUrl())
+                .ifPresent(text -> causes.add(Cause.fact(Kind.WILDCARD_URL, name, text)));
+        member.findings().ifPresent(found -> causes.addAll(of(name, found)));
+        causes.addAll(fromLog(member));
+        return causes;
+    }
+
+    private static List<Cause> of(String name, HostEvidence host) {
+        List<Cause> causes = new ArrayList<>();
+        host.strayFiles().finding().ifPresent(text -> causes.add(Cause.fact(Kind.STRAY_FILES, name, text)));
+        if (host.clockWrong()) {
+            String direction = host.ahead().isNegative() ? "behind" : "ahead of";
+            String text = "its clock is %d s %s the clock of this machine"
+                    .formatted(host.ahead().abs().toSeconds(), direction);
+            causes.add(Cause.fact(Kind.CLOCK_WRONG, name, text));
+        }
+        return causes;
+    }
+
+    /** That the log has a line is a fact. What the line means, and whether that is still so, is a guess. */
+    private static List<Cause> fromLog(MemberEvidence member) {
+        String name = member.name();
+        String line = member.findings().map(MemberFindings::reason).orElse("");
+        if (line.isEmpty()) {
+            return List.of();
+        }
+        if (LogReason.isRefusedSetting(line)) {
+            return List.of(
+                    Cause.fact(Kind.SETTING_REFUSED, name, "etcd rejected a setting when it last started: " + line));
+        }
+        String now = member.diskWasFull()
+                ? " (its disk has %s free now)"
+                        .formatted(ByteSize.text(member.host().orElseThrow().free()))
+                : "";
+        List<Cause> causes =
+                new ArrayList<>(List.of(Cause.fact(Kind.LOG_ENTRY, name, "its last log entry: " + line + now)));
+        member.known()
+                .filter(known -> !(known.reportsFullDisk() && member.diskFull()))
+                .ifPresent(known -> causes.add(Cause.guess(Kind.LOG_ENTRY, name, known.cause())));
+        return causes;
+    }
+
+    private static List<Cause> of(String name, MemberFindings found) {
+        List<Cause> causes = new ArrayList<>();
+        found.custody()
+                .movedTo()
+                .ifPresent(file ->
+                        causes.add(Cause.fact(Kind.MANIFEST_MOVED, name, "its manifest has been moved to " + file)));
+        found.data()
+                .flatMap(DataDirectory::damage)
+                .ifPresent(damage -> causes.add(Cause.fact(Kind.DATA_DAMAGED, name, damage)));
+        for (String holder : found.installation().portHolders()) {
+            causes.add(Cause.fact(
+                    Kind.PORT_IN_USE, name, "its port is in use by " + holder + "; stop that process first"));
+        }
+        if (found.installation().version().isEmpty()) {
+            causes.add(Cause.fact(Kind.PROGRAM_MISSING, name, "its etcd binary is missing or cannot be run"));
+        }
+        if (found.installation().ownerRepair().isPresent()) {
+            causes.add(Cause.fact(
+                    Kind.WRONG_OWNER, name, "some of its data files are not owned by the user that runs etcd"));
+        }
+        if (!found.differences().isEmpty()) {
+            causes.add(Cause.fact(
+                    Kind.CONFIGURATION_DIFFERS,
+                    name,
+                    "Quorate's cluster file (cluster.yaml) differs from " + String.join(" and ", found.differences())
+                            + " on the host"));
+        }
+        return causes;
+    }
+}

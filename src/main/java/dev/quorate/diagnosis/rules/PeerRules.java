@@ -1,0 +1,124 @@
+package dev.quorate.diagnosis.rules;
+
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.PeerLink;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Rules for members that cannot connect to each other. A cluster can go on serving with such a fault, because open connections
+ * survive and one direction is enough for most messages. Other repairs fail with it, so these steps come before them.
+ */
+final class PeerRules {
+
+    private PeerRules() {}
+
+    static Optional<Verdict> unresolvedNames(ClusterEvidence evidence, Diagnosis soFar) {
+        List<PeerLink> links = only(evidence.peers().unresolved(), PeerLink::fromMember);
+        List<String> hosts = distinct(links, PeerLink::from);
+        List<Cause> causes = new ArrayList<>();
+        for (String host : hosts) {
+            String names = text(
+                    only(links, link -> link.from().equals(host)),
+                    link -> link.url().host());
+            causes.add(
+                    Cause.fact(Cause.Kind.NAME_UNRESOLVED, host, "its host cannot resolve these peer names: " + names));
+        }
+        return verdict(
+                causes,
+                evidence.advise(
+                        Action.REPAIR_NAMES,
+                        hosts,
+                        text(links, link -> link.url().host())));
+    }
+
+    static Optional<Verdict> blockedPorts(ClusterEvidence evidence, Diagnosis soFar) {
+        List<PeerLink> links = only(evidence.peers().blocked(evidence.answering()), PeerLink::fromMember);
+        List<String> targets = distinct(links, PeerLink::to);
+        List<Cause> causes = new ArrayList<>();
+        for (String target : targets) {
+            List<PeerLink> own = only(links, link -> link.to().equals(target));
+            String text = "its peer URL %s cannot be reached from %s (%s)"
+                    .formatted(own.getFirst().url(), text(own, PeerLink::from), text(own, PeerLink::detail));
+            causes.add(Cause.fact(Cause.Kind.PEER_UNREACHABLE, target, text));
+        }
+        return verdict(
+                causes,
+                evidence.advise(
+                        Action.REPAIR_NETWORK,
+                        targets,
+                        text(links, PeerLink::from),
+                        text(links, link -> link.url().text())));
+    }
+
+    /**
+     * TCP doubles its pause after each attempt that gets no answer, up to two minutes. A member can therefore stay cut off after the
+     * network has been repaired, and its log does not say why.
+     */
+    static Optional<Verdict> stalledConnections(ClusterEvidence evidence, Diagnosis soFar) {
+        List<PeerLink> links = only(evidence.peers().links(), link -> link.result() == PeerLink.Result.STALLED);
+        boolean unexplained = soFar.advice().stream()
+                .limit(1)
+                .anyMatch(step -> step.action().seeksCause() || step.action() == Action.REPAIR_NETWORK);
+        if (links.isEmpty()
+                || !unexplained
+                || !evidence.peers().blocked(evidence.answering()).isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> hosts = distinct(links, PeerLink::from);
+        List<Cause> causes = new ArrayList<>();
+        for (String host : hosts) {
+            String text = "its open connections to %s are stalled, although new connections succeed"
+                    .formatted(text(only(links, link -> link.from().equals(host)), PeerLink::to));
+            causes.add(Cause.fact(Cause.Kind.PEER_STALLED, host, text));
+        }
+        return Verdict.of(
+                        ClusterCondition.HEALTHY, causes, List.of(evidence.advise(Action.WAIT_FOR_CONNECTIONS, hosts)))
+                .map(verdict -> verdict.placed(Verdict.Placement.FIRST));
+    }
+
+    /** This machine may have other name servers and other firewall rules than the members, so these are guesses. */
+    static Optional<Verdict> seenFromHere(ClusterEvidence evidence, Diagnosis soFar) {
+        List<Cause> guesses = new ArrayList<>();
+        for (PeerLink link : only(evidence.peers().unresolved(), each -> !each.fromMember())) {
+            String text =
+                    "%s: its peer name %s does not resolve on this machine; check whether it resolves on the members' hosts"
+                            .formatted(link.to(), link.url().host());
+            guesses.add(new Cause(Cause.Kind.NAME_UNRESOLVED, link.to(), false, text));
+        }
+        for (PeerLink link : only(evidence.peers().blocked(evidence.answering()), each -> !each.fromMember())) {
+            String text = "%s: this machine cannot connect to its peer URL %s; check whether the other members can"
+                    .formatted(link.to(), link.url());
+            guesses.add(new Cause(Cause.Kind.PEER_UNREACHABLE, link.to(), false, text));
+        }
+        return guesses.isEmpty() ? Optional.empty() : Verdict.of(ClusterCondition.HEALTHY, guesses, List.of());
+    }
+
+    private static Optional<Verdict> verdict(List<Cause> causes, Advice repair) {
+        if (causes.isEmpty()) {
+            return Optional.empty();
+        }
+        return Verdict.of(ClusterCondition.PEER_UNREACHABLE, causes, List.of(repair))
+                .map(verdict -> verdict.placed(Verdict.Placement.BEFORE));
+    }
+
+    private static List<PeerLink> only(List<PeerLink> links, Predicate<PeerLink> wanted) {
+        return links.stream().filter(wanted).toList();
+    }
+
+    private static List<String> distinct(List<PeerLink> links, Function<PeerLink, String> part) {
+        return links.stream().map(part).distinct().sorted().toList();
+    }
+
+    private static String text(List<PeerLink> links, Function<PeerLink, String> part) {
+        return String.join(", ", distinct(links, part));
+    }
+}

@@ -1,0 +1,130 @@
+package dev.quorate.diagnosis.rules;
+
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.time.DurationText;
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.advice.Precondition;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.EvidenceObservations;
+import dev.quorate.diagnosis.evidence.FailedRepair;
+import dev.quorate.diagnosis.evidence.MemberCondition;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.diagnosis.result.SeenDiagnosis;
+import dev.quorate.kernel.finding.Severity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Rules for what this machine has on record: earlier findings, and repairs that have failed. */
+final class RecordRules {
+    private RecordRules() {}
+
+    /** The earlier findings that {@code evidence} neither confirms nor refutes. */
+    static List<SeenDiagnosis> unsettled(ClusterEvidence evidence) {
+        var observations = new EvidenceObservations(evidence);
+        return evidence.records().remembered().stream()
+                .filter(seen -> !observations.settles(
+                        seen.condition().rememberedUntil().orElse(Observation.Subject.HOST_FILES)))
+                .toList();
+    }
+
+    /** An earlier finding is shown if it is worse than the present one. Data that differs is worse than a database that is full. */
+    static Optional<Verdict> foundEarlier(ClusterEvidence evidence, Diagnosis soFar) {
+        return unsettled(evidence).stream()
+                .filter(seen -> seen.severity().compareTo(soFar.severity()) > 0
+                        || (seen.condition() == ClusterCondition.CORRUPT
+                                && soFar.condition() == ClusterCondition.NO_SPACE))
+                .max(Comparator.comparing(SeenDiagnosis::severity))
+                .flatMap(seen -> {
+                    String age = DurationText.rough(
+                            Duration.between(seen.checked(), evidence.records().now()));
+                    List<Cause> causes = List.of(Cause.fact(
+                            Cause.Kind.FOUND_EARLIER,
+                            "this was found %s ago, and has not been checked since".formatted(age)));
+                    // A member that is down must be repaired before the finding can be checked again.
+                    boolean repairFirst = evidence.examined() && !soFar.steps().isEmpty();
+                    List<Advice> advice = repairFirst ? soFar.advice() : RiskRules.checkAgain(evidence, soFar);
+                    return Verdict.of(seen.condition(), causes, advice)
+                            .map(verdict -> verdict.rated(seen.severity())
+                                    .placed(Verdict.Placement.INSTEAD)
+                                    .overriding());
+                });
+    }
+
+    /** Without the hosts, it is only known that a recovery is on record. */
+    static Optional<Verdict> recoveryOpen(ClusterEvidence evidence, Diagnosis soFar) {
+        if (!evidence.records().recoveryOpen()) {
+            return Optional.empty();
+        }
+        List<Cause> causes = List.of(Cause.fact(Cause.Kind.RECOVERY_OPEN, "a recovery of this cluster is unfinished"));
+        return Verdict.of(ClusterCondition.HEALTHY, causes, List.of(evidence.advise(Action.DIAGNOSE)))
+                .map(verdict -> verdict.rated(Severity.WARNING));
+    }
+
+    /**
+     * A command that has just failed is not the first step again, while the members are as it left them. An alternative that can lose
+     * data never moves up, because the failure may have a passing cause.
+     */
+    static Optional<Verdict> failedRepair(ClusterEvidence evidence, Diagnosis soFar) {
+        for (Advice step : soFar.advice()) {
+            Optional<FailedRepair> failure = evidence.records().failures().stream()
+                    .filter(failed -> !step.command().isEmpty() && failed.matches(step.command()))
+                    // Without an error of its plan, a recovery was interrupted, and only its own command continues it.
+                    .filter(failed -> failed.error().isPresent() || soFar.condition() != ClusterCondition.RECOVERING)
+                    .findFirst();
+            if (failure.isPresent()) {
+                String text = "'%s' failed %s ago%s"
+                        .formatted(
+                                step.command(),
+                                DurationText.rough(
+                                        failure.get().age(evidence.records().now())),
+                                failure.get().error().map(what -> ": " + what).orElse(""));
+                boolean first = step.equals(soFar.advice().getFirst());
+                return Verdict.of(
+                                ClusterCondition.HEALTHY,
+                                List.of(Cause.fact(Cause.Kind.REPAIR_FAILED, text)),
+                                first ? instead(evidence, soFar.advice(), failure.get()) : soFar.advice())
+                        .map(verdict -> verdict.placed(Verdict.Placement.INSTEAD));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<Advice> instead(ClusterEvidence evidence, List<Advice> usual, FailedRepair failed) {
+        List<String> crashing = usual.getFirst().action() == Action.START_MEMBERS && failed.etcdExited()
+                ? rebuildable(evidence)
+                : List.of();
+        List<Advice> advice = new ArrayList<>(new MemberAdvice(evidence).rebuildEach(crashing));
+        if (crashing.isEmpty()) {
+            String how = failed.hint()
+                    .orElse("read etcd's log with host logs --explain"
+                            + evidence.target().context());
+            advice.add(evidence.advise(Action.FIX_FAILURE, how));
+        }
+        advice.add(usual.getFirst().onlyIf(Precondition.Kind.CAUSE_FIXED).further(crashing.isEmpty()));
+        advice.addAll(usual.subList(1, usual.size()));
+        return advice;
+    }
+
+    /** While the others have a quorum, a member that crashes on every start can get their data, unless its host is the cause. */
+    private static List<String> rebuildable(ClusterEvidence evidence) {
+        if (!evidence.quorum()) {
+            return List.of();
+        }
+        return MemberEvidence.names(evidence.members(MemberCondition.STOPPED::equals).stream()
+                .filter(member -> member.host()
+                        .filter(host -> host.service() == ServiceStatus.State.DEAD)
+                        .isPresent())
+                .filter(member -> !member.misconfigured()
+                        && member.findings().stream()
+                                .allMatch(files -> files.installation().canRun()))
+                .toList());
+    }
+}

@@ -1,0 +1,109 @@
+package dev.quorate.cluster.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LogReasonTest {
+
+    private static final String START = "{\"level\":\"info\",\"msg\":\"Running: \",\"args\":[\"etcd\"]}";
+    private static final String DISK_FULL =
+            "{\"level\":\"fatal\",\"msg\":\"failed to save Raft hard state\",\"error\":\"no space left on device\"}";
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "flag provided but not defined: -snapshot-cuont",
+                "invalid value \"1oo\" for flag -heartbeat-interval: parse error",
+                "2026-12-27 10:42:25.534792 E | etcdmain: error verifying flags, invalid value \"1oo\" for ETCD_HEARTBEAT_INTERVAL"
+            })
+    void aRefusedSettingIsTheReasonAlthoughAnEarlierRunCrashed(String refusal) {
+        List<String> log = List.of(START, DISK_FULL, refusal, "Usage:", "", "  etcd [flags]");
+
+        assertThat(LogReason.of(log)).isEqualTo(refusal);
+        assertThat(LogReason.fatal(log)).contains(refusal);
+        assertThat(LogReason.isRefusedSetting(refusal)).isTrue();
+    }
+
+    @Test
+    void aRefusedSettingIsFatalAlthoughEtcdLogsItAsAWarning() {
+        String refusal = "{\"level\":\"warn\",\"msg\":\"failed to verify flags\",\"error\":\"invalid value\"}";
+
+        assertThat(LogReason.fatal(List.of(START, DISK_FULL, START, refusal)))
+                .contains("failed to verify flags: invalid value");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {START, "2026-12-27 10:43:01.869065 I | etcdmain: etcd Version: 3.4.23"})
+    void aRunThatWasKilledDoesNotGetTheErrorOfAnEarlierRun(String start) {
+        List<String> log = List.of(DISK_FULL, start, "{\"level\":\"info\",\"msg\":\"serving\"}");
+
+        assertThat(LogReason.fatal(log)).isEmpty();
+        assertThat(LogReason.of(log)).isEqualTo("serving");
+    }
+
+    @Test
+    void whileSystemdRestartsEtcdTheLastFailedRunCounts() {
+        List<String> log = List.of(
+                "Starting etcd.service - etcd...",
+                START,
+                DISK_FULL,
+                "etcd.service: Failed with result 'exit-code'.",
+                "etcd.service: Scheduled restart job, restart counter is at 1.",
+                "Starting etcd.service - etcd...",
+                START);
+
+        assertThat(LogReason.fatal(log)).contains("failed to save Raft hard state: no space left on device");
+    }
+
+    @Test
+    void findsTheFatalLineOfAStructuredLog() {
+        List<String> log = List.of(
+                "{\"level\":\"info\",\"msg\":\"serving\"}",
+                "{\"level\":\"fatal\",\"ts\":\"x\",\"msg\":\"discovery failed\",\"error\":\"listen tcp 127.0.0.1:2380: bind: address already in use\"}",
+                "{\"level\":\"info\",\"msg\":\"bye\"}");
+
+        assertThat(LogReason.of(log))
+                .isEqualTo("discovery failed: listen tcp 127.0.0.1:2380: bind: address already in use");
+    }
+
+    @Test
+    void findsTheMessageOfALineWithAVeryLongError() {
+        String line = "{\"level\":\"fatal\",\"msg\":\"failed\",\"error\":\"" + "x\\n".repeat(30_000) + "\"}";
+
+        assertThat(LogReason.of(List.of(line))).startsWith("failed: x");
+    }
+
+    @Test
+    void findsTheCriticalLineOfAnOldLog() {
+        List<String> log = List.of("2026-11-20 10:00:00.000000 C | etcdmain: cannot open db", "goodbye");
+
+        assertThat(LogReason.of(log)).isEqualTo("2026-11-20 10:00:00.000000 C | etcdmain: cannot open db");
+    }
+
+    @Test
+    void takesTheLastLineWhereNoneIsGrave() {
+        assertThat(LogReason.of(List.of("one", "error verifying flags, unknown option", "")))
+                .isEqualTo("error verifying flags, unknown option");
+    }
+
+    @Test
+    void saysWhenTheLogSaysNothing() {
+        assertThat(LogReason.of(List.of())).isEqualTo("its log gives no reason");
+    }
+
+    @Test
+    void aRefusedConfigurationIsTheReasonAlthoughSystemdHasTheLastWord() {
+        assertThat(LogReason.of(List.of(
+                        "{\"level\":\"info\",\"msg\":\"Loaded server configuration\"}",
+                        "{\"level\":\"warn\",\"msg\":\"failed to verify flags\",\"error\":\"--election-timeout[1000ms] should"
+                                + " be at least as 5 times as --heartbeat-interval[900ms]\"}",
+                        "etcd.service: Failed with result 'exit-code'.",
+                        "Failed to start etcd.service - etcd.")))
+                .isEqualTo("failed to verify flags: --election-timeout[1000ms] should be at least as 5 times as"
+                        + " --heartbeat-interval[900ms]");
+    }
+}

@@ -1,0 +1,150 @@
+package dev.quorate.diagnosis.collect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.UnknownCluster;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.rules.Assessment;
+import dev.quorate.diagnosis.rules.DiagnosisRules;
+import dev.quorate.session.StateDirectory;
+import dev.quorate.session.health.SizeLog;
+import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.StartedCluster;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
+import dev.quorate.testing.etcd.TestCertificates;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Breaks a real cluster of three further and further. */
+@Timeout(180)
+class EvidenceCollectorIT {
+
+    @TempDir
+    private static Path directory;
+
+    @StartedCluster
+    private static LocalCluster cluster;
+
+    @Test
+    void followsAClusterFromHealthToTheLossOfItsData() throws Exception {
+        assertThat(assess(cluster, directory).condition()).isEqualTo(ClusterCondition.HEALTHY);
+
+        kill("etcd3");
+        expect(ClusterCondition.DEGRADED, "cluster up");
+
+        loseData("etcd3");
+        expect(ClusterCondition.DEGRADED, "member replace etcd3");
+
+        kill("etcd2");
+        expect(ClusterCondition.STOPPED, "cluster up");
+
+        Path configuration = cluster.host("etcd2").root().resolve("etc/etcd/etcd.conf.yml");
+        String before = Files.readString(configuration);
+        Files.writeString(configuration, before + "no-such-setting: 1\n");
+        expect(ClusterCondition.MISCONFIGURED, "cluster up");
+        Files.writeString(configuration, before);
+
+        loseData("etcd2");
+        Assessment lost = expect(ClusterCondition.QUORUM_LOST, "recover force-new-cluster");
+        assertThat(lost.evidence().survivor().map(MemberEvidence::name)).hasValue("etcd1");
+
+        kill("etcd1");
+        loseData("etcd1");
+        expect(ClusterCondition.DATA_LOST, "recover restore FILE");
+    }
+
+    /** Until an election timeout has passed, the last member still names a leader. */
+    @Test
+    void findsTheSurvivorThatHasNotNoticedTheLossYet(@TempDir Path home) throws Exception {
+        try (LocalCluster other = LocalCluster.of(home, 3)) {
+            other.up();
+            assertThat(assess(other, home).condition()).isEqualTo(ClusterCondition.HEALTHY);
+            for (String member : List.of("etcd2", "etcd3")) {
+                other.host(member)
+                        .services()
+                        .kill(other.known().spec().service().unit());
+                Files.move(other.host(member).root().resolve("var/lib/etcd/member"), home.resolve(member + "-lost"));
+            }
+
+            assertThat(assess(other, home).diagnosis().advice().getFirst().command())
+                    .isEqualTo("recover force-new-cluster");
+        }
+    }
+
+    /** Nothing but an endpoint is known, and it does not let us in. */
+    @Test
+    void seesThatACertificateHasExpiredFromOutside() throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5)
+                        .mutualTls()
+                        .serverCertificate(TestCertificates::expiredServer)
+                        .start();
+                EtcdClient client = new GrpcClients().connect(etcd.settings())) {
+            Assessment assessment = DiagnosisRules.assess(collector(directory)
+                    .of(new AssessedCluster(
+                            "lab",
+                            "",
+                            Optional.empty(),
+                            Optional.of(client),
+                            Optional.empty(),
+                            etcd.settings(),
+                            Optional.of(new UnknownCluster("lab", List.of("localhost"), "", "")))));
+
+            assertThat(assessment.condition()).isEqualTo(ClusterCondition.CERTIFICATES_EXPIRED);
+        }
+    }
+
+    private static Assessment expect(ClusterCondition condition, String command) throws InterruptedException {
+        Assessment assessment = assess(cluster, directory);
+        assertThat(assessment.condition()).isEqualTo(condition);
+        assertThat(assessment.diagnosis().advice().getFirst().command()).isEqualTo(command);
+        return assessment;
+    }
+
+    private static Assessment assess(LocalCluster cluster, Path directory) throws InterruptedException {
+        KnownCluster known = cluster.known();
+        try (EtcdClient client = cluster.connect()) {
+            return DiagnosisRules.assess(collector(directory)
+                    .of(new AssessedCluster(
+                            "lab",
+                            "",
+                            Optional.of(known),
+                            Optional.of(client),
+                            Optional.empty(),
+                            cluster.settings(),
+                            Optional.empty())));
+        }
+    }
+
+    private static EvidenceCollector collector(Path directory) {
+        StateDirectory home = new StateDirectory(directory);
+        return new EvidenceCollector(
+                LocalCluster.hosts(home),
+                new SizeLog(home, Clock.systemUTC()),
+                _ -> Optional.empty(),
+                (_, _) -> Optional.empty(),
+                Clock.systemUTC(),
+                Clock.systemUTC());
+    }
+
+    private static void kill(String member) throws InterruptedException {
+        Host host = cluster.host(member);
+        host.services().kill(cluster.known().spec().service().unit());
+    }
+
+    private static void loseData(String member) throws Exception {
+        Path data = cluster.host(member).root().resolve("var/lib/etcd/member");
+        Files.move(data, directory.resolve(member + "-lost"));
+    }
+}

@@ -1,0 +1,395 @@
+package dev.quorate.diagnosis.rules;
+
+import static dev.quorate.diagnosis.rules.MemberFixtures.CLUSTER;
+import static dev.quorate.diagnosis.rules.MemberFixtures.data;
+import static dev.quorate.diagnosis.rules.MemberFixtures.database;
+import static dev.quorate.diagnosis.rules.MemberFixtures.findings;
+import static dev.quorate.diagnosis.rules.MemberFixtures.host;
+import static dev.quorate.diagnosis.rules.MemberFixtures.log;
+import static dev.quorate.diagnosis.rules.MemberFixtures.status;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.ClusterHistory;
+import dev.quorate.diagnosis.evidence.CollectionMode;
+import dev.quorate.diagnosis.evidence.EndpointEvidence;
+import dev.quorate.diagnosis.evidence.EndpointEvidence.Identity;
+import dev.quorate.diagnosis.evidence.ExpiredCertificate;
+import dev.quorate.diagnosis.evidence.ExternalManagement;
+import dev.quorate.diagnosis.evidence.HostEvidence;
+import dev.quorate.diagnosis.evidence.KubernetesEvidence;
+import dev.quorate.diagnosis.evidence.LocalRecords;
+import dev.quorate.diagnosis.evidence.MassDeletion;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.evidence.PeerLink;
+import dev.quorate.diagnosis.evidence.PeerNetwork;
+import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.diagnosis.evidence.StrayFiles;
+import dev.quorate.diagnosis.evidence.UnfinishedRecovery;
+import dev.quorate.diagnosis.evidence.UnknownCluster;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.LogEnd;
+import dev.quorate.format.datadir.LogPosition;
+import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.RevisionGap;
+import dev.quorate.session.health.SizeLog;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** ClusterEvidence of a cluster that is broken as a test says. Its members are etcd1, etcd2 and so on. */
+public final class BrokenCluster {
+
+    private static final long ROOM = 50_000_000_000L;
+
+    private final List<MemberEvidence> members = new ArrayList<>();
+    private final List<EndpointEvidence> endpoints = new ArrayList<>();
+    private final List<ExpiredCertificate> expired = new ArrayList<>();
+    private Optional<Failure> refusal = Optional.empty();
+    private final List<SizeLog.Entry> seen = new ArrayList<>();
+    private Optional<UnfinishedRecovery> recovery = Optional.empty();
+    private KubernetesEvidence kubernetes = KubernetesEvidence.NONE;
+    private Duration waited = Duration.ofSeconds(5);
+    private Optional<LastSnapshot> snapshot = Optional.empty();
+    private Optional<RevisionRecord> highest = Optional.empty();
+    private ServingEvidence serving = ServingEvidence.NONE;
+    private ClusterHistory history = ClusterHistory.NONE;
+    private Optional<Boolean> decides = Optional.empty();
+    private PeerNetwork peers = PeerNetwork.NONE;
+    private boolean hosts = true;
+    private boolean created = true;
+
+    /** A healthy member, with what its status says is wrong. */
+    public BrokenCluster serving(String... errors) {
+        return add(Optional.of(status(1, errors)), Optional.of(host(State.RUNNING, ROOM)), "", Optional.empty());
+    }
+
+    /** A member that runs but knows no leader. */
+    BrokenCluster leaderless(long term, long index) {
+        MemberFindings findings = findings(data(term, index, Optional.empty()), "", List.of());
+        return add(Optional.of(status(0)), Optional.of(host(State.RUNNING, ROOM)), "", Optional.of(findings));
+    }
+
+    /** A member that runs but does not answer. */
+    BrokenCluster unanswering() {
+        MemberFindings findings = findings(data(2, 10, Optional.empty()), "", List.of());
+        return add(Optional.empty(), Optional.of(host(State.RUNNING, ROOM)), "", Optional.of(findings));
+    }
+
+    /** A member that ended, and its data. */
+    public BrokenCluster stopped(long term, long index) {
+        return dead(ROOM, findings(data(term, index, Optional.empty()), "", List.of()));
+    }
+
+    /** A member that ended, and its data, whose database says how many voting members the cluster had. */
+    BrokenCluster stoppedOf(int voters) {
+        var data = new DataDirectory(log(CLUSTER, 2, 10), Optional.of(database(voters, false)), Optional.empty());
+        return dead(ROOM, findings(Optional.of(data), "", List.of()));
+    }
+
+    /** A member that ended, and its data, whose database says that it is a learner besides three voting members. */
+    BrokenCluster stoppedLearner() {
+        var data = new DataDirectory(log(CLUSTER, 2, 10), Optional.of(database(4, true)), Optional.empty());
+        members.add(new MemberEvidence(
+                "learner",
+                Optional.empty(),
+                true,
+                Optional.of(host(State.DEAD, ROOM)),
+                "",
+                Optional.of(findings(Optional.of(data), "", List.of()))));
+        return this;
+    }
+
+    /** A member that ended, and data of another cluster. */
+    BrokenCluster foreign() {
+        DataDirectory data = new DataDirectory(log(CLUSTER + 1, 9, 99), Optional.empty(), Optional.empty());
+        return dead(ROOM, findings(Optional.of(data), "", List.of()));
+    }
+
+    /** A member that ended with a fatal line in its log. */
+    BrokenCluster ended(String reason, String... differences) {
+        return dead(ROOM, findings(data(2, 10, Optional.empty()), reason, List.of(differences)));
+    }
+
+    BrokenCluster withFullDisk() {
+        return dead(0, findings(data(2, 10, Optional.empty()), "", List.of()));
+    }
+
+    BrokenCluster withoutData() {
+        return dead(ROOM, findings(Optional.empty(), "", List.of()));
+    }
+
+    BrokenCluster damaged() {
+        return dead(ROOM, findings(data(2, 10, Optional.of("the database is truncated")), "", List.of()));
+    }
+
+    /** A member whose log is damaged, and whose database has this revision at index 10. */
+    BrokenCluster withDatabaseOnly(long revision) {
+        return databaseOnly(log(CLUSTER, 2, 3), revision);
+    }
+
+    BrokenCluster withoutLog() {
+        return databaseOnly(new MemberLog(0, 0, LogPosition.START, 0, 0, 0, false, LogEnd.NONE, Optional.empty()), 10);
+    }
+
+    private BrokenCluster databaseOnly(MemberLog log, long revision) {
+        return dead(ROOM, findings(Optional.of(MemberFixtures.databaseOnly(log, revision)), "", List.of()));
+    }
+
+    BrokenCluster createdAt(Instant time) {
+        return recorded(new ClusterHistory(time, Set.of(), Set.of(), Optional.empty()));
+    }
+
+    BrokenCluster recorded(ClusterHistory record) {
+        history = record;
+        return this;
+    }
+
+    /** A read that needs a quorum has succeeded. */
+    BrokenCluster deciding() {
+        decides = Optional.of(true);
+        return this;
+    }
+
+    BrokenCluster servingAhead(Duration time) {
+        return add(
+                Optional.of(status(1)),
+                Optional.of(new HostEvidence(State.RUNNING, ROOM, time, StrayFiles.NONE)),
+                "",
+                Optional.empty());
+    }
+
+    BrokenCluster servingOnFullDisk() {
+        return add(Optional.of(status(1)), Optional.of(host(State.RUNNING, 0)), "", Optional.empty());
+    }
+
+    /** The only member of another cluster. */
+    BrokenCluster rescued(String member, long revision) {
+        endpoints.add(new EndpointEvidence(
+                new Endpoint(member + ":2379"),
+                Optional.of(new Identity(CLUSTER + 1, member, Set.of(7L), 7, revision)),
+                List.of()));
+        return this;
+    }
+
+    /** A member whose host does not answer. */
+    public BrokenCluster off() {
+        return add(Optional.empty(), Optional.empty(), "cannot connect", Optional.empty());
+    }
+
+    /** A member whose host answers but does not let us read its data. */
+    BrokenCluster unreadable() {
+        return add(Optional.empty(), Optional.of(host(State.DEAD, ROOM)), "permission denied", Optional.empty());
+    }
+
+    BrokenCluster answering(long clusterId, String member, long revision) {
+        endpoints.add(new EndpointEvidence(
+                new Endpoint(member + ":2379"),
+                Optional.of(new Identity(clusterId, member, Set.of(1L, 2L, 3L), 1, revision)),
+                List.of()));
+        return this;
+    }
+
+    /** A voting member of a cluster of three voting members and a learner. */
+    BrokenCluster answeringNextToLearner(String member) {
+        var identity = new Identity(CLUSTER, member, Set.of(1L, 2L, 3L, 4L), Set.of(4L), false, 1, 500);
+        endpoints.add(new EndpointEvidence(new Endpoint(member + ":2379"), Optional.of(identity), List.of()));
+        return this;
+    }
+
+    /** A member that leads a cluster of its own, which has the same ID. */
+    BrokenCluster alone(long id) {
+        String name = "etcd" + id;
+        endpoints.add(new EndpointEvidence(
+                new Endpoint(name + ":2379"),
+                Optional.of(new Identity(CLUSTER, name, Set.of(id), id, 500)),
+                List.of()));
+        return this;
+    }
+
+    BrokenCluster measured(Map<String, Integer> hashes, Map<String, Double> syncs) {
+        Map<Endpoint, Integer> byEndpoint = new HashMap<>();
+        hashes.forEach(
+                (name, hash) -> byEndpoint.put(new Endpoint(name.replace("etcd", "https://10.0.0.") + ":2379"), hash));
+        serving = new ServingEvidence(
+                Optional.empty(),
+                new MemberHashes(100, byEndpoint, RevisionGap.NONE),
+                syncs,
+                MassDeletion.Search.NONE,
+                Map.of());
+        return this;
+    }
+
+    /** A healthy member with another version of etcd. */
+    BrokenCluster running(String version) {
+        var status = new EndpointStatus(status(1).header(), version, 20_000, 16_000, 1, 10, 2, 10, false, List.of());
+        return add(Optional.of(status), Optional.of(host(State.RUNNING, ROOM)), "", Optional.empty());
+    }
+
+    BrokenCluster expired(ExpiredCertificate certificate) {
+        expired.add(certificate);
+        return this;
+    }
+
+    BrokenCluster refusing(Failure failure) {
+        refusal = Optional.of(failure);
+        return this;
+    }
+
+    BrokenCluster seen(SizeLog.Entry entry) {
+        seen.add(entry);
+        return this;
+    }
+
+    /** It is on record with this revision. Members that serve have 100. */
+    BrokenCluster had(long revision, boolean exact) {
+        highest = Optional.of(new RevisionRecord(Path.of("revision"), Instant.EPOCH, revision, exact));
+        return this;
+    }
+
+    /** A member that ended with a database of this revision. */
+    BrokenCluster stoppedAt(long revision) {
+        return stopped(findings(MemberFixtures.dataAt(1, revision, 10), "", List.of()));
+    }
+
+    public BrokenCluster stopped(MemberFindings findings) {
+        return dead(ROOM, findings);
+    }
+
+    /** The last member is up to date with its leader, and yet has only this revision. */
+    BrokenCluster lacking(long revision) {
+        Endpoint last = members.getLast().state().flatMap(MemberState::endpoint).orElseThrow();
+        return with(new MemberHashes(revision, Map.of(), new RevisionGap(100, Map.of(last, revision), members.size())));
+    }
+
+    BrokenCluster saved(LastSnapshot last) {
+        snapshot = Optional.of(last);
+        return this;
+    }
+
+    /** The last member is a learner. */
+    BrokenCluster asLearner() {
+        members.add(MemberFixtures.asLearner(members.removeLast()));
+        return this;
+    }
+
+    /** The last member, which is down, is in this custody. */
+    BrokenCluster in(ExternalManagement custody) {
+        members.add(MemberFixtures.with(members.removeLast(), custody));
+        return this;
+    }
+
+    /** This machine has no record that its members have ever joined. */
+    BrokenCluster withoutRecord() {
+        created = false;
+        return this;
+    }
+
+    BrokenCluster during(UnfinishedRecovery unfinished) {
+        recovery = Optional.of(unfinished);
+        return this;
+    }
+
+    BrokenCluster with(KubernetesEvidence found) {
+        kubernetes = found;
+        return this;
+    }
+
+    BrokenCluster with(MemberHashes hashes) {
+        serving = new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, Map.of());
+        return this;
+    }
+
+    BrokenCluster with(PeerLink... links) {
+        peers = new PeerNetwork(List.of(links));
+        return this;
+    }
+
+    BrokenCluster after(Duration timeout) {
+        waited = timeout;
+        return this;
+    }
+
+    /** Nothing is known of its hosts. */
+    BrokenCluster withoutFile() {
+        hosts = false;
+        return this;
+    }
+
+    ClusterEvidence evidence() {
+        List<MemberState> states =
+                members.stream().flatMap(member -> member.state().stream()).toList();
+        Optional<ClusterState> state =
+                states.stream().anyMatch(each -> each.status().isPresent())
+                        ? Optional.of(new ClusterState(CLUSTER, states, decides))
+                        : Optional.empty();
+        return new ClusterEvidence(
+                "prod",
+                " prod",
+                hosts,
+                created,
+                state,
+                refusal,
+                Optional.empty(),
+                endpoints,
+                members,
+                expired,
+                seen,
+                highest,
+                snapshot,
+                history,
+                serving,
+                hosts ? Optional.empty() : Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", "")),
+                recovery,
+                kubernetes,
+                LocalRecords.NONE,
+                new CollectionMode(true, waited),
+                peers);
+    }
+
+    public Assessment assessment() {
+        return DiagnosisRules.assess(evidence());
+    }
+
+    Diagnosis diagnosis() {
+        return assessment().diagnosis();
+    }
+
+    private BrokenCluster dead(long free, MemberFindings findings) {
+        return add(Optional.empty(), Optional.of(host(State.DEAD, free)), "", Optional.of(findings));
+    }
+
+    private BrokenCluster add(
+            Optional<EndpointStatus> status,
+            Optional<HostEvidence> host,
+            String trouble,
+            Optional<MemberFindings> findings) {
+        int number = members.size() + 1;
+        String name = "etcd" + number;
+        Endpoint endpoint = new Endpoint("https://10.0.0." + number + ":2379");
+        Member member = new Member(number, name, List.of(), List.of(endpoint.text()), false);
+        Optional<Failure> failure =
+                status.isPresent() ? Optional.empty() : Optional.of(Failure.of(ExitCode.BAD_CONNECTION, "refused"));
+        MemberState state = new MemberState(member, Optional.of(endpoint), status, failure, Duration.ofMillis(2));
+        members.add(new MemberEvidence(name, Optional.of(state), true, host, trouble, findings));
+        return this;
+    }
+}

@@ -1,0 +1,165 @@
+package dev.quorate.diagnosis.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.cluster.records.Replacement;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.ClusterHistory;
+import dev.quorate.diagnosis.evidence.CollectionMode;
+import dev.quorate.diagnosis.evidence.KubernetesEvidence;
+import dev.quorate.diagnosis.evidence.LocalRecords;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.PeerNetwork;
+import dev.quorate.diagnosis.evidence.RestorableSnapshot;
+import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.diagnosis.evidence.UnknownCluster;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.feature.rescue.recover.AdviceLines;
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.testing.Golden;
+import dev.quorate.testing.etcd.Shell;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The procedures that {@code recover} prints if it has only the endpoints. */
+class EndpointAdviceTest {
+
+    private static final List<String> NAMES = List.of("a", "b", "c");
+    private static final List<String> K3S = List.of("cp-1-0a1b2c3d", "cp-2-1a1b2c3d", "cp-3-2a1b2c3d");
+
+    @Test
+    void printsEachProcedure() {
+        List<String> lines = new ArrayList<>();
+        for (ClusterEvidence evidence : List.of(
+                evidence(state("http", NAMES, 2)),
+                evidence(state("http", List.of("a", "b", "c", "d", "e"), 3)),
+                evidence(state("http", List.of("a", "b", "c", ""), 3)),
+                evidence(state("https", NAMES, 2)),
+                evidence(state("https", NAMES, 1)),
+                evidence(state("https", K3S, 2)),
+                evidence(state("https", K3S, 1)),
+                withSnapshot(state("https", NAMES, 1)),
+                withSnapshot(state("https", K3S, 1)))) {
+            Diagnosis diagnosis = DiagnosisRules.assess(evidence).diagnosis();
+            lines.add(
+                    "== " + String.join(", ", MemberEvidence.names(evidence.members())) + ": " + diagnosis.condition());
+            lines.addAll(AdviceLines.of(diagnosis.advice()));
+            assertThat(diagnosis.steps())
+                    .noneMatch(step -> step.conditional() || step.loss().writes());
+        }
+
+        Golden.of(EndpointAdviceTest.class).check("procedures.txt", String.join("\n", lines) + "\n");
+    }
+
+    @Test
+    void quotesNamesForTheShell(@TempDir Path directory) {
+        String name = "it's $(echo x) *";
+        List<Advice> restore = advice(evidence(state("http", List.of(name, "b", "c"), 1)));
+        List<Advice> replace = advice(evidence(state("http", List.of("a", "b", name), 2)));
+
+        String command = restore.stream()
+                .filter(step -> step.members().equals(List.of(name)))
+                .map(Advice::shell)
+                .collect(Collectors.joining());
+        String settings =
+                replace.stream().flatMap(step -> step.settings().stream()).collect(Collectors.joining(" "));
+
+        assertThat(Shell.run(directory, List.of("sh", "-c", "ETCD_DATA_DIR='/a b'; printf '%s\\n' " + command))
+                        .lines())
+                .contains("--name=" + name, "--data-dir=/a b");
+        assertThat(Shell.run(directory, List.of("sh", "-c", settings + " printenv ETCD_NAME")))
+                .isEqualTo(name + "\n");
+    }
+
+    @Test
+    void continuesAReplacementThatWasInterruptedAfterTheRemoval() {
+        ClusterEvidence evidence = evidence(state("http", List.of("a", "b"), 2));
+        var record = new Replacement("c", 3, List.of("http://10.0.0.3:2380"));
+
+        Diagnosis diagnosis = DiagnosisRules.assess(
+                        evidence.with(evidence.records().with(List.of(record), Optional.empty())))
+                .diagnosis();
+
+        assertThat(diagnosis.steps().getFirst().command()).isEqualTo("member replace c");
+        assertThat(diagnosis.severity()).isEqualTo(Severity.WARNING);
+    }
+
+    private static List<Advice> advice(ClusterEvidence evidence) {
+        return DiagnosisRules.assess(evidence).diagnosis().advice();
+    }
+
+    /** The first {@code answering} members answer. One without a name is a learner that has not started. */
+    private static ClusterState state(String scheme, List<String> names, int answering) {
+        List<MemberState> members = new ArrayList<>();
+        for (int id = 1; id <= names.size(); id++) {
+            String name = names.get(id - 1);
+            String host = scheme + "://10.0.0." + id;
+            Optional<EndpointStatus> status = id > answering
+                    ? Optional.empty()
+                    : Optional.of(MemberFixtures.status(answering > names.size() / 2 ? 1 : 0));
+            members.add(new MemberState(
+                    new Member(id, name, List.of(host + ":2380"), List.of(host + ":2379"), name.isEmpty()),
+                    Optional.of(new Endpoint(host + ":2379")),
+                    status,
+                    Optional.empty(),
+                    Duration.ZERO));
+        }
+        return new ClusterState(MemberFixtures.CLUSTER, members, Optional.empty());
+    }
+
+    private static ClusterEvidence withSnapshot(ClusterState state) {
+        var snapshot = new VerifiedSnapshot(
+                Path.of("/backup/last night.db"),
+                "ab".repeat(32),
+                Instant.EPOCH,
+                7,
+                9,
+                1,
+                Optional.of(new EtcdVersion(3, 5, 0)),
+                false,
+                List.of());
+        ClusterEvidence evidence = evidence(state);
+        return evidence.with(evidence.records()
+                .with(List.of(), Optional.of(new RestorableSnapshot(snapshot, false, false, state.listed()))));
+    }
+
+    private static ClusterEvidence evidence(ClusterState state) {
+        return new ClusterEvidence(
+                "shop",
+                "",
+                false,
+                true,
+                Optional.of(state),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                state.members().stream().map(MemberEvidence::withoutHost).toList(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                ClusterHistory.NONE,
+                ServingEvidence.NONE,
+                Optional.of(new UnknownCluster("shop", List.of("10.0.0.1"), "", "")),
+                Optional.empty(),
+                KubernetesEvidence.NONE,
+                LocalRecords.NONE,
+                new CollectionMode(true, Duration.ofSeconds(5)),
+                PeerNetwork.NONE);
+    }
+}

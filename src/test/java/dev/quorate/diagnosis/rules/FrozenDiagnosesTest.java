@@ -1,0 +1,95 @@
+package dev.quorate.diagnosis.rules;
+
+import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.RecoveryPhase;
+import dev.quorate.diagnosis.evidence.UnfinishedRecovery;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.testing.Golden;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Records the diagnoses of all generated clusters, so that a change to the rules shows all its effects. Clusters whose diagnoses
+ * differ only in the names of members share a line, which begins with their number.
+ */
+class FrozenDiagnosesTest {
+    private static final List<UnaryOperator<BrokenCluster>> MEMBERS = List.of(
+            BrokenCluster::serving, cluster -> cluster.stopped(2, 9), BrokenCluster::withoutData, BrokenCluster::off);
+
+    private final Map<String, Integer> outcomes = new TreeMap<>();
+    private final Set<String> sentences = new TreeSet<>();
+
+    @Test
+    void areAsRecorded() {
+        for (Assessment found : EveryAdviceTest.ALL) {
+            add("recover", found.diagnosis());
+            add("status", MemberFixtures.ofEndpoints(found.evidence()));
+        }
+        var snapshot = new LastSnapshot(Path.of("a.db"), Instant.EPOCH, 5);
+        vary("snapshot", cluster -> cluster.saved(snapshot).assessment());
+        vary("no file", cluster -> cluster.withoutFile().assessment());
+        vary("pods", cluster -> cluster.with(MemberFixtures.PODS).assessment());
+        vary(
+                "API server stopped",
+                cluster -> cluster.with(MemberFixtures.API_SERVER_STOPPED).assessment());
+        vary(
+                "kubeadm expired",
+                cluster -> cluster.with(MemberFixtures.KUBEADM_EXPIRED).assessment());
+        for (RecoveryPhase phase : RecoveryPhase.values()) {
+            var recovery = new UnfinishedRecovery(
+                    "recover restore /a.db", Duration.ofMinutes(5), phase, List.of(), Optional.empty());
+            vary(phase.name(), cluster -> cluster.during(recovery).assessment());
+        }
+
+        List<String> lines = new ArrayList<>();
+        outcomes.forEach((outcome, count) -> lines.add("%4d %s".formatted(count, outcome)));
+        lines.addAll(sentences);
+        Golden.of(FrozenDiagnosesTest.class).check("diagnoses.txt", String.join("\n", lines) + "\n");
+    }
+
+    private void vary(String variant, Function<BrokenCluster, Assessment> assess) {
+        for (var first : MEMBERS) {
+            for (var second : MEMBERS) {
+                for (var third : MEMBERS) {
+                    add(
+                            variant,
+                            assess.apply(third.apply(second.apply(first.apply(new BrokenCluster()))))
+                                    .diagnosis());
+                }
+            }
+        }
+    }
+
+    private void add(String variant, Diagnosis found) {
+        String advice = found.advice().stream().map(FrozenDiagnosesTest::brief).collect(Collectors.joining());
+        String outcome = "%s: %s %s%s".formatted(variant, found.condition(), found.severityWord(), advice);
+        outcomes.merge(withoutNames(outcome), 1, Integer::sum);
+        found.reasons().forEach(reason -> sentences.add("reason: " + withoutNames(reason)));
+        found.advice().forEach(each -> sentences.add("effect: " + withoutNames(each.effect())));
+    }
+
+    private static String brief(Advice advice) {
+        String words = advice.command().isEmpty()
+                ? advice.effect().replaceFirst("^((\\S+ ){2}\\S+).*", "($1)")
+                : advice.command();
+        return (advice.further() ? " > " : " | ")
+                + words.replace(" --context prod", "").replace(" prod", "");
+    }
+
+    private static String withoutNames(String text) {
+        return text.replaceAll("etcd\\d((, | --without )etcd\\d)*", "M");
+    }
+}

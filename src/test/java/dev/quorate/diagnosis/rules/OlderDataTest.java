@@ -1,0 +1,84 @@
+package dev.quorate.diagnosis.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class OlderDataTest {
+    private static final String FROM_ETCD3 = "recover force-new-cluster prod --from etcd3";
+    private static final String REBUILD_ETCD3 = "recover member etcd3 prod";
+
+    private final BrokenCluster two = new BrokenCluster().serving().serving();
+
+    @Test
+    void keepsTheDataOfAStoppedMemberIfTheOthersStartedEmpty() {
+        assertThat(commands(two.stoppedAt(5000))).containsExactly(FROM_ETCD3, REBUILD_ETCD3);
+    }
+
+    @Test
+    void keepsThatDataAlthoughTheEmptyClusterHasNearlyReachedItsRevision() {
+        assertThat(commands(two.stoppedAt(150).had(5000, false))).containsExactly(FROM_ETCD3, REBUILD_ETCD3);
+    }
+
+    @Test
+    void prefersASnapshotThatIsNewerThanTheStoppedMember() {
+        assertThat(commands(two.stoppedAt(1000).had(5000, false).saved(snapshot(4000))))
+                .startsWith("recover restore a.db prod", FROM_ETCD3);
+    }
+
+    /** cluster up compares them again, in the right order. */
+    @Test
+    void aMemberThatWasReadAfterTheLeaderMayBeSlightlyAhead() {
+        assertThat(commands(two.stoppedAt(101))).containsExactly("cluster up prod");
+    }
+
+    @Test
+    void rebuildsASingleMemberThatLacksWrites() {
+        assertThat(commands(two.serving().lacking(7))).containsExactly(REBUILD_ETCD3);
+    }
+
+    @Test
+    void restoresASnapshotIfAllMembersStartedEmpty() {
+        assertThat(commands(two.serving().had(5000, false).saved(snapshot(4000))))
+                .startsWith("recover restore a.db prod");
+    }
+
+    @Test
+    void doesNotRecommendASnapshotOfTheEmptyCluster() {
+        assertThat(commands(two.serving().had(5000, false).saved(snapshot(90))))
+                .startsWith("snapshot list --context prod");
+    }
+
+    @Test
+    void looksAtASilentHostBeforeGivingUpItsData() {
+        assertThat(two.off().had(5000, false).diagnosis().advice().getFirst().effect())
+                .startsWith("start the host of etcd3");
+    }
+
+    @Test
+    void acceptsTheSmallerLossOfARestoreBySomebodyElse() {
+        assertThat(two.serving().had(150, false).assessment().condition()).isEqualTo(ClusterCondition.HEALTHY);
+    }
+
+    @Test
+    void keepsTheSmallerOfTwoClustersOnlyIfTheLargerIsKnownToHaveLostItsData() {
+        two.serving().answering(1, "etcd1", 100).answering(1, "etcd2", 100).answering(2, "etcd3", 5000);
+
+        assertThat(commands(two)).containsExactly(REBUILD_ETCD3, FROM_ETCD3);
+        assertThat(commands(two.had(4000, false))).containsExactly(FROM_ETCD3, REBUILD_ETCD3);
+    }
+
+    private static LastSnapshot snapshot(long revision) {
+        return new LastSnapshot(Path.of("a.db"), Instant.EPOCH, revision);
+    }
+
+    private static List<String> commands(BrokenCluster cluster) {
+        return cluster.diagnosis().advice().stream().map(Advice::command).toList();
+    }
+}

@@ -1,0 +1,130 @@
+package dev.quorate.diagnosis.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.FailedRepair;
+import dev.quorate.diagnosis.evidence.LocalRecords;
+import dev.quorate.session.audit.AuditEntry;
+import dev.quorate.session.audit.AuditEvent;
+import dev.quorate.session.audit.AuditEvent.Kind;
+import dev.quorate.session.audit.AuditNote;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SecondAttemptTest {
+
+    private static final Instant NOW = Instant.parse("2026-12-18T12:00:00Z");
+
+    private final List<AuditEntry> log = new ArrayList<>();
+    private final BrokenCluster stopped =
+            new BrokenCluster().serving().serving().stopped(2, 9);
+
+    @Test
+    void rebuildsAMemberThatEndedWhenItWasStarted() {
+        failToStart("etcd3 has ended: panic", AuditNote.CAUSE.of(Refusal.PROCESS_EXITED.name()));
+
+        Assessment next = after(stopped);
+
+        assertThat(next.diagnosis().advice())
+                .extracting(Advice::command)
+                .containsExactly("recover member etcd3 prod", "cluster up prod");
+        assertThat(next.diagnosis().reasons().getFirst())
+                .isEqualTo("'cluster up prod' failed 60s ago: etcd3 has ended: panic");
+    }
+
+    @Test
+    void putsTheCauseFirstUntilSomethingChanges() {
+        failToStart("permission denied");
+        record(after(stopped).event(), 0);
+
+        assertThat(after(stopped).diagnosis().next()).isEqualTo("fix the cause of that failure: check the firewall");
+        assertThat(after(stopped).diagnosis().advice())
+                .extracting(Advice::command, Advice::further)
+                .containsExactly(tuple("", false), tuple("cluster up prod", true));
+        assertThat(after(new BrokenCluster().serving().stopped(2, 9).serving())
+                        .diagnosis()
+                        .next())
+                .isEqualTo("cluster up prod");
+    }
+
+    @Test
+    void neverMovesUpAnAlternativeThatLosesData() {
+        BrokenCluster lost = new BrokenCluster()
+                .stopped(2, 9)
+                .withoutData()
+                .withoutData()
+                .saved(new LastSnapshot(Path.of("old.db"), Instant.EPOCH, 1));
+        record(AuditEvent.of(Kind.CHANGE, "recover force-new-cluster --yes", List.of()), 1);
+
+        assertThat(after(lost).diagnosis().advice())
+                .extracting(Advice::command)
+                .containsExactly("", "recover force-new-cluster prod", "recover restore old.db prod");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cluster up, 0", "cluster up, 5", "cluster up --typo, 128", "cluster restart, 1", "cluster up other, 1"
+    })
+    void countsNoLineThatWasNotTriedOrIsAnother(String line, int status) {
+        record(AuditEvent.of(Kind.CHANGE, line, List.of()), status);
+
+        assertThat(after(stopped).diagnosis()).isEqualTo(stopped.diagnosis());
+    }
+
+    @Test
+    void doesNotAdviseToWaitForMembersThatHaveHadTheTime() {
+        BrokenCluster busy = new BrokenCluster().unanswering();
+
+        assertThat(busy.after(Duration.ofSeconds(29)).diagnosis().next())
+                .isEqualTo("recover --command-timeout 30s prod");
+        assertThat(busy.after(Duration.ofSeconds(30)).diagnosis().next()).startsWith("host logs --explain");
+    }
+
+    @Test
+    void forgetsAFailureAfterAnotherChangeOrAWhile() {
+        failToStart("permission denied");
+        assertThat(FailedRepair.in(log, stopped.evidence(), NOW)).hasSize(1);
+        assertThat(FailedRepair.in(log, stopped.evidence(), NOW.plus(Duration.ofHours(1))))
+                .isEmpty();
+
+        record(AuditEvent.of(Kind.DONE, "recover certificates", List.of()), 0);
+        record(AuditEvent.of(Kind.CHANGE, "recover certificates", List.of()), 0);
+        assertThat(after(stopped).diagnosis()).isEqualTo(stopped.diagnosis());
+    }
+
+    @Test
+    void doesNotReadACrashFromTheWordingOfAnError() {
+        failToStart("etcd3 has ended: panic");
+
+        assertThat(after(stopped).diagnosis().steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.FIX_FAILURE);
+    }
+
+    private void failToStart(String error, String... more) {
+        List<String> notes = new ArrayList<>(List.of("error: " + error, "hint: check the firewall"));
+        notes.addAll(List.of(more));
+        record(AuditEvent.of(Kind.CHANGE, "cluster up --yes", notes), 1);
+    }
+
+    private void record(AuditEvent event, int status) {
+        log.add(new AuditEntry(NOW.minusSeconds(60), "ann", "prod", event, status, Duration.ZERO));
+    }
+
+    private Assessment after(BrokenCluster cluster) {
+        ClusterEvidence evidence = cluster.evidence();
+        return DiagnosisRules.assess(
+                evidence.with(new LocalRecords(NOW, List.of(), FailedRepair.in(log, evidence, NOW), false, false)));
+    }
+}
