@@ -159,8 +159,8 @@ public final class ShortPlan implements View {
     private Stream<String> warningsAmongChanges() {
         return open.stream()
                 .flatMap(row -> row.changes().stream())
+                .filter(Change.WarningChange.class::isInstance)
                 .map(Change::text)
-                .filter(text -> text.startsWith("warning: "))
                 .distinct();
     }
 

@@ -108,6 +108,20 @@ public sealed interface Change {
         }
     }
 
+    /** A risk of the step, which even the summary of a plan shows. */
+    record WarningChange(String warning) implements Change {
+
+        @Override
+        public String text() {
+            return "warning: " + warning;
+        }
+
+        @Override
+        public Change reworded(UnaryOperator<String> words) {
+            return new WarningChange(words.apply(warning));
+        }
+    }
+
     static Change varying(String text, String identity) {
         return new VaryingChange(text, identity);
     }

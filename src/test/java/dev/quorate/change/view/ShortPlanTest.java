@@ -59,7 +59,12 @@ class ShortPlanTest {
                 needed("restart member", "etcd1", new Change.VotingChange("restart", 4, 5, 3)),
                 needed("remove member", "etcd1", new Change.VotingChange("remove", 2, 2, 2)),
                 needed("record cluster ID", "prod"),
-                needed("write unit", "etcd1", Change.removed("a=1"), Change.added("a=2"), Change.of("warning: slow")));
+                needed(
+                        "write unit",
+                        "etcd1",
+                        Change.removed("a=1"),
+                        Change.added("a=2"),
+                        new Change.WarningChange("slow")));
 
         assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
                 .containsExactly(

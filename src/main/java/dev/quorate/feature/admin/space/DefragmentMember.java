@@ -139,10 +139,10 @@ final class DefragmentMember implements Step {
             MoveLeader.change(state, self.member().name()).ifPresent(changes::add);
         }
         if (state.votes().voters() == 1) {
-            changes.add(
-                    Change.of("warning: the cluster has only one member, so it is unavailable during defragmentation"));
+            changes.add(new Change.WarningChange(
+                    "the cluster has only one member, so it is unavailable during defragmentation"));
         }
-        advisories(self).forEach(advisory -> changes.add(Change.of("warning: " + advisory.text())));
+        advisories(self).forEach(advisory -> changes.add(new Change.WarningChange(advisory.text())));
         return changes;
     }
 
