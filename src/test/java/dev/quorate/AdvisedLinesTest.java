@@ -3,9 +3,13 @@ package dev.quorate;
 import static dev.quorate.testing.ProgramTexts.FILLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Binder;
+import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.SourceText;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.ProgramTexts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,6 +84,36 @@ class AdvisedLinesTest {
             })
     void thatCannotRunAreFound(String hint) {
         assertThat(faults(hint)).isNotEmpty();
+    }
+
+    /** A text that only mentions a command may leave out its arguments. One that says to run it may not. */
+    @Test
+    void thatAreToBeRunHaveAllTheyNeed() throws IOException {
+        assertThat(ProgramTexts.all().stream()
+                        .flatMap(text -> incomplete(text.line()).map(fault -> text.file() + ": " + fault))
+                        .distinct())
+                .isEmpty();
+        assertThat(incomplete("to use the current revision, run compaction")).isNotEmpty();
+        assertThat(incomplete("run 'member replace'; then check the status")).isNotEmpty();
+    }
+
+    private static Stream<String> incomplete(String text) {
+        return lines(text)
+                .filter(line -> Pattern.compile("\\b[Rr]un:? '?" + Pattern.quote(line) + "'?($|[;.)]|, then| to )")
+                        .matcher(text)
+                        .find())
+                .filter(line -> !line.contains(FILLED))
+                .flatMap(line -> missing(line).map(fault -> line + ": " + fault).stream());
+    }
+
+    private static Optional<String> missing(String line) {
+        try {
+            ParsedCommand bound = binder.bind(SourceText.ofArguments(List.of(line.split(" +"))));
+            bound.command().scriptCheck().check(new FakeInvocation(bound, OutputFormat.SIMPLE));
+            return Optional.empty();
+        } catch (BindException | OperatorException e) {
+            return Optional.of(e.getMessage()).filter(fault -> fault.matches(".* (needs|requires) .*"));
+        }
     }
 
     private static Stream<String> lines(String text) {

@@ -129,7 +129,7 @@ public final class Connections implements AutoCloseable {
 
     private EtcdClient again(Session session, int tried, OperatorException refused) {
         if (tried >= MOST_TRIES || !passwords.canAskAgain()) {
-            passwords.refuse(session);
+            passwords.forget(session);
             throw refused;
         }
         return client(passwords.askAgain(session));
@@ -140,9 +140,18 @@ public final class Connections implements AutoCloseable {
         return passwords.completeUnasked(sessions.standing()).map(this::client);
     }
 
-    /** Forgets passwords that were typed, so that the next call asks again. */
-    public void forgetPasswords() {
-        passwords.forget();
+    /** Forgets the password that was typed for the user of {@code session}, so that the next call asks again. */
+    public void forgetPassword(Session session) {
+        passwords.forget(session);
+    }
+
+    /** Asks for the password of the current session and tries it, if it is not known and a person can answer. */
+    public void logIn() {
+        Session session = sessions.current();
+        boolean asks = session.login().map(Login::password).orElse(null) instanceof Login.Asked;
+        if (asks && passwords.canAskAgain()) {
+            client();
+        }
     }
 
     /**

@@ -44,7 +44,7 @@ final class Passwords {
 
     /** As {@link #complete}, after the password typed before was refused. */
     EtcdSettings askAgain(Session session) {
-        refuse(session);
+        forget(session);
         return ask(session, "The password is incorrect. ");
     }
 
@@ -78,13 +78,9 @@ final class Passwords {
         typed.computeIfPresent(account(session), (account, known) -> new Typed(known.password(), true));
     }
 
-    /** Forgets the session's password, because a server refused it. */
-    void refuse(Session session) {
+    /** Forgets the password that was typed for the session's user. */
+    void forget(Session session) {
         typed.remove(account(session));
-    }
-
-    void forget() {
-        typed.clear();
     }
 
     private Optional<String> password(Session session, Login login) {

@@ -118,6 +118,30 @@ public final class SessionResolver {
         return session(standing.layers().on(Optional.of(Base.of(context, true))));
     }
 
+    /** {@code session} with the user and password that {@code earlier} had, if both have the same endpoints. */
+    public Session withLoginOf(Session earlier, Session session) {
+        if (!earlier.etcd().endpoints().equals(session.etcd().endpoints())) {
+            return session;
+        }
+        SettingValues set = session.layers().set();
+        for (SettingName name : List.of(SettingName.USER, SettingName.PASSWORD, SettingName.PASSWORD_FILE)) {
+            Optional<String> word = given(name, earlier.layers())
+                    .filter(value -> value.source().kind() != SettingSource.Kind.ENVIRONMENT)
+                    .map(SettingValue::word);
+            if (word.isPresent() && !word.equals(given(name, session.layers()).map(SettingValue::word))) {
+                set = set.with(name, word.get());
+            }
+        }
+        return session(session.layers().withSet(set));
+    }
+
+    /** {@code standing} with the connection and the login of {@code earlier}. */
+    public Session returnedTo(Session standing, Session earlier) {
+        SettingLayers layers = standing.layers().on(earlier.layers().base());
+        return session(
+                layers.withSet(layers.set().overlaidBy(earlier.layers().set().only(Part.CONNECTION))));
+    }
+
     /**
      * {@code standing} switched to the cluster that {@code connection} and the environment describe. Earlier connection
      * settings no longer apply.

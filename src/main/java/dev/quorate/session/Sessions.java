@@ -10,18 +10,18 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Sessions {
 
     /** The standing session of a script; unbound outside of one. */
-    private static final ScopedValue<AtomicReference<Session>> SCRIPT = ScopedValue.newInstance();
+    private static final ScopedValue<StandingSession> SCRIPT = ScopedValue.newInstance();
 
     private static final ScopedValue<Optional<Session>> OVERLAY = ScopedValue.newInstance();
 
-    private final JobLocal<AtomicReference<Session>> standing;
+    private final JobLocal<StandingSession> standing;
 
     private final AtomicReference<Optional<FailedConnection>> failed = new AtomicReference<>(Optional.empty());
 
     private record FailedConnection(Session from, Session to) {}
 
     public Sessions(Session first) {
-        standing = new JobLocal<>(() -> new AtomicReference<>(first));
+        standing = new JobLocal<>(() -> new StandingSession(first));
     }
 
     /** The line's own session if it has one, else the standing one. */
@@ -35,7 +35,21 @@ public final class Sessions {
     }
 
     public void change(Session next) {
-        SCRIPT.orElse(standing.get()).set(next);
+        SCRIPT.orElse(standing.get()).change(next);
+    }
+
+    /** The standing session before it last switched to another cluster. */
+    public Optional<Session> previous() {
+        return SCRIPT.orElse(standing.get()).previous();
+    }
+
+    /** The console's last session with the context {@code name}. Empty in a script, which must not depend on earlier logins. */
+    public Optional<Session> lastOn(String name) {
+        return inScript() ? Optional.empty() : standing.get().lastOn(name);
+    }
+
+    public boolean inScript() {
+        return SCRIPT.isBound();
     }
 
     /** Records that the standing session was not changed to {@code wanted}, because none of its endpoints answered. */
@@ -61,7 +75,7 @@ public final class Sessions {
      * script.
      */
     public <T> T script(Callable<T> lines) throws Exception {
-        return ScopedValue.where(SCRIPT, new AtomicReference<>(current()))
+        return ScopedValue.where(SCRIPT, new StandingSession(current()))
                 .where(OVERLAY, Optional.empty())
                 .call(lines::call);
     }

@@ -88,7 +88,7 @@ class ConnectionsTest {
 
         connections.client();
         connections.client();
-        connections.forgetPasswords();
+        connections.forgetPassword(sessions.current());
         connections.client();
 
         assertThat(prompts).containsExactly("Password for ann: ", "Password for ann: ");

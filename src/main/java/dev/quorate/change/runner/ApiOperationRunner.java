@@ -81,8 +81,7 @@ public final class ApiOperationRunner {
             Session session = sessions.current();
             RunningCluster cluster = new RunningCluster(session.shownName(), clients, settings, tools.patience());
             ClusterState state = cluster.look();
-            Supplier<Plan> plan = () ->
-                    new Plan(operation.name(), "run '" + operation.name() + "' again", operation.plan(cluster, state));
+            Supplier<Plan> plan = () -> Plan.ofCommand(operation.name(), operation.plan(cluster, state));
             PlanConfirmation agreement = new PlanConfirmation(
                     line, OwnNames.NONE, Long.toHexString(state.clusterId()), operation::risk, _ -> true);
             if (line.dryRun()) {

@@ -51,7 +51,10 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
             List<NodeLayout> all,
             PlanListener listener) {
         return new HostSurvey(of(operation.hosts(cluster.spec()), all), List.of(), List.of())
-                .with(runner, listener, layout -> Optional.of(new ReachHost(layout.host())), "connect to hosts");
+                .with(
+                        inspection(runner, operation, listener),
+                        layout -> Optional.of(new ReachHost(layout.host())),
+                        "connect to hosts");
     }
 
     /**
@@ -64,18 +67,22 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
         HostSurvey needed =
                 new HostSurvey(of(specs(members), all), stages, outcomes).without(operation::succeedsWithout);
         stages.forEach(stage -> new Telling(listener).stageFinished(stage, needed.outcomes(), Duration.ZERO));
-        return needed.with(runner, listener, CheckOtherEtcd::of, "search for another etcd")
+        Function<Stage, PlanReport> inspect = inspection(runner, operation, listener);
+        return needed.with(inspect, CheckOtherEtcd::of, "search for another etcd")
                 .with(
-                        runner,
-                        listener,
+                        inspect,
                         layout -> CheckManifest.of(layout, operation.revertsDataDirectory(layout.member())),
                         "check manifests")
                 .with(
-                        runner,
-                        listener,
+                        inspect,
                         layout -> CheckContainer.of(layout, operation.containerSupport() == ContainerSupport.CONTROLS),
                         "check containers")
-                .with(runner, listener, layout -> operation.check(layout, unreachable), "check hosts");
+                .with(inspect, layout -> operation.check(layout, unreachable), "check hosts");
+    }
+
+    private static Function<Stage, PlanReport> inspection(
+            PlanRunner runner, ClusterOperation operation, PlanListener listener) {
+        return stage -> runner.preview(Plan.ofCommand(operation.name(), List.of(stage)), new Telling(listener));
     }
 
     private static List<NodeLayout> of(List<NodeSpec> wanted, List<NodeLayout> all) {
@@ -120,14 +127,14 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
 
     /** Adds the results of {@code check} for each host that has passed so far. */
     private HostSurvey with(
-            PlanRunner runner, PlanListener listener, Function<NodeLayout, Optional<Step>> check, String title) {
+            Function<Stage, PlanReport> inspect, Function<NodeLayout, Optional<Step>> check, String title) {
         List<Step> checks =
                 fit().stream().flatMap(layout -> check.apply(layout).stream()).toList();
         if (checks.isEmpty()) {
             return this;
         }
         Stage stage = new Stage(title, Stage.Order.PARALLEL, checks);
-        PlanReport found = runner.preview(new Plan(title, "", List.of(stage)), new Telling(listener));
+        PlanReport found = inspect.apply(stage);
         List<Stage> allStages = new ArrayList<>(stages);
         allStages.add(stage);
         List<StepOutcome> allOutcomes = new ArrayList<>(outcomes);

@@ -312,7 +312,7 @@ public final class OperationRunner {
         } catch (InterruptedException e) {
             throw new Interruption(e);
         }
-        return new Plan(operation.name(), "run '" + operation.name() + "' again", operation.plan(context));
+        return Plan.ofCommand(operation.name(), operation.plan(context));
     }
 
     /** How a client on this machine connects to the cluster. */

@@ -57,7 +57,7 @@ public final class LegacySpellings {
             Map.entry("mkdir", "etcd has no directories; create the keys directly with put"),
             Map.entry("rmdir", "etcd has no directories; to delete all keys with a prefix, run del PREFIX --prefix"),
             Map.entry("setdir", "etcd has no directories; create the keys directly with put"),
-            Map.entry("updatedir", "etcd has no directories; to keep expiring keys alive, run lease keep-alive"),
+            Map.entry("updatedir", "etcd has no directories; to keep expiring keys alive, run lease keep-alive LEASE"),
             Map.entry("update", "to create or update a key, run put KEY VALUE"),
             Map.entry("exec-watch", "to run a command for each event, use watch KEY -- COMMAND"),
             Map.entry("migrate", "etcd 3.5 and newer do not keep v2 keys; use etcdctl 3.4 to migrate them"),
@@ -65,6 +65,8 @@ public final class LegacySpellings {
             Map.entry(
                     "import",
                     "to load keys from a file, run kv import FILE; to copy them from another cluster, use make-mirror"),
+            Map.entry("undo", "to undo the last write from this machine, run kv revert --last"),
+            Map.entry("login", "to log in, run set user NAME, which asks for the password"),
             Map.entry("find", SEARCH),
             Map.entry("grep", SEARCH),
             Map.entry("search", SEARCH));

@@ -135,6 +135,14 @@ public record SourceText(
                 .toList();
     }
 
+    /** {@code word} with its quotes. Empty if this command was not read from a text. */
+    public Optional<String> typed(Word word) {
+        int offset = words.isEmpty() ? 0 : words.getFirst().start();
+        return word.start() > offset && word.end() - offset <= text.length()
+                ? Optional.of(text.substring(word.start() - offset, word.end() - offset))
+                : Optional.empty();
+    }
+
     /** The words without quotes and escapes. */
     public List<String> texts() {
         List<String> texts = new ArrayList<>(words.size());

@@ -8,6 +8,7 @@ import dev.quorate.console.line.SafeText;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.run.Outcome;
 import dev.quorate.console.run.Streams;
+import dev.quorate.console.script.RecordedCluster;
 import dev.quorate.session.Sessions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -56,9 +56,7 @@ public final class Recording {
                     "commands are already being recorded to " + file,
                     "to stop the current recording, run record stop");
         }
-        String cluster = sessions.current().cluster().map(name -> " on " + name).orElse("");
-        String begin = "# Recorded%s at %s. To run it again: quorate run FILE\n"
-                .formatted(cluster, clock.instant().truncatedTo(ChronoUnit.SECONDS));
+        String begin = RecordedCluster.header(sessions.current(), clock.instant());
         try {
             PrivateFiles.write(to, begin.getBytes(StandardCharsets.UTF_8));
         } catch (FileAlreadyExistsException e) {

@@ -24,7 +24,7 @@ public final class RecordingCommands implements CommandGroup {
                 CommandSpec.named("record start", "Starts recording the commands that you type to a script")
                         .example("record start steps.quorate")
                         .details("""
-                            To replay the commands, use run FILE. Secrets are replaced with environment variables, which are listed in the file. Member IDs are replaced with member names. Failed commands are saved as comments.
+                            To replay the commands, use run FILE. Secrets are replaced with environment variables, which are listed in the file. Member IDs are replaced with member names. Failed commands are saved as comments. A replay on another cluster warns before its first change.
                             """)
                         .arguments(FILE)
                         .runs(line -> recording.start(Path.of(line.get(FILE)))),

@@ -136,6 +136,13 @@ public final class CommandInvocation implements Invocation, PositionalWords {
     }
 
     @Override
+    public Optional<String> lastWordAsTyped() {
+        return positionals().isEmpty()
+                ? Optional.empty()
+                : line.source().typed(positionals().getLast());
+    }
+
+    @Override
     public List<String> wordsAfterDashes() {
         return line.wordsAfterDashes();
     }

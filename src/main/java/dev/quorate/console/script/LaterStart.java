@@ -34,10 +34,10 @@ record LaterStart(CommandChecker lines, int number) {
         int index = script.statements().indexOf(first);
         List<Statement> rest =
                 script.statements().subList(index, script.statements().size());
-        Script before = new Script(script.name(), script.statements().subList(0, index));
+        Script before = script.with(script.statements().subList(0, index));
         List<Statement> statements = new ArrayList<>(new SkippedLines(lines, refusal(script)).neededBy(rest, before));
         statements.addAll(rest);
-        return new Script(script.name(), statements);
+        return script.with(statements);
     }
 
     private OperatorException refused(Script script, String why) {

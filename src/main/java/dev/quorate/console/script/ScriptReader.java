@@ -133,7 +133,8 @@ public final class ScriptReader {
                         name,
                         lexed.lines().stream()
                                 .<Statement>map(Statement.Command::new)
-                                .toList());
+                                .toList(),
+                        RecordedCluster.in(text));
             }
             StatementParser parser = new StatementParser(
                     lexed.lines(),
@@ -141,7 +142,7 @@ public final class ScriptReader {
                     file -> include(name + ":" + file.line(), file, files),
                     fault -> faults.add(name, fault),
                     new StatementParser.Nesting(name, limits));
-            return new Script(name, parser.parse());
+            return new Script(name, parser.parse(), RecordedCluster.in(text));
         }
 
         private Lexed lex(String name, String text) {

@@ -34,6 +34,7 @@ final class ScriptRun {
     private final Streams streams;
     private final boolean echo;
     private final Steps steps;
+    private final RecordedCluster recorded;
     private final CommandCounter tally = new CommandCounter();
     private final Map<String, String> variables = new HashMap<>();
 
@@ -50,12 +51,14 @@ final class ScriptRun {
         this.streams = streams;
         this.echo = options.echo();
         this.steps = new Steps(options.step(), streams.questions());
+        this.recorded = new RecordedCluster(runner.sessions(), streams);
         variables.putAll(options.given());
         this.reaction = options.keepGoing() ? new Reaction.Continue() : new Reaction.Stop();
         setStatus(0);
     }
 
     void run(Script script) throws Exception {
+        recorded.begin(script);
         ScriptEnvironment.during(variables, () -> {
             run(script, script.statements());
             return true;
@@ -154,6 +157,7 @@ final class ScriptRun {
     private boolean command(SourceText line, Streams to) throws BindException {
         requireValues(line.open());
         ParsedCommand bound = runner.lines().check(line.filled(variables));
+        recorded.before(bound);
         runner.executor().run(bound, to);
         setStatus(0);
         return true;
@@ -244,6 +248,7 @@ final class ScriptRun {
 
     private void include(Script script, Statement.Include include) {
         try {
+            recorded.begin(include.script());
             run(include.script(), include.script().statements());
         } catch (FailureException e) {
             throw e.at(script.place(include.source()));

@@ -67,8 +67,8 @@ final class SkippedLines {
         List<Statement> needed = new ArrayList<>();
         for (Statement statement : script.statements()) {
             if (statement instanceof Statement.Include include) {
-                needed.add(new Statement.Include(
-                        include.source(), new Script(include.script().name(), needed(include.script()))));
+                needed.add(
+                        new Statement.Include(include.source(), include.script().with(needed(include.script()))));
                 continue;
             }
             changesAhead -= all(List.of(statement)).filter(this::mayChange).count();

@@ -124,7 +124,7 @@ final class PromptPainter {
         switch (seen) {
             case ClusterHealth health -> state(prompt, health);
             case SeenHealth.Silent silent -> styled(prompt, look.in(Colour.RED), " NO-ANSWER");
-            case SeenHealth.LogIn logIn -> styled(prompt, look.in(Colour.YELLOW), " log in");
+            case SeenHealth.LogIn logIn -> styled(prompt, look.in(Colour.YELLOW), " NOT-LOGGED-IN");
             case SeenHealth.NotPermitted denied -> prompt.append(" (" + Visible.text(denied.user()) + ")");
         }
     }

@@ -15,6 +15,7 @@ import dev.quorate.console.run.InteractiveConsole;
 import dev.quorate.console.run.Outcome;
 import dev.quorate.console.run.Streams;
 import dev.quorate.console.script.PromptStatements;
+import dev.quorate.diagnosis.prompt.SeenHealth;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.Effect;
@@ -69,7 +70,7 @@ public final class ReplRunner implements InteractiveConsole {
     private final class Console {
         private final Terminal terminal;
         private final TerminalStyle look;
-        private final PasswordGuard passwords = new PasswordGuard(executor);
+        private final PasswordGuard passwords = new PasswordGuard(executor, this::loginNeeded);
         private final ReaderHistory lines = new ReaderHistory(history, passwords::suspects);
         private final ConsoleReader reader;
         private final TerminalQuestions questions;
@@ -138,6 +139,10 @@ public final class ReplRunner implements InteractiveConsole {
         }
 
         /** Shows the health first, because reading a certificate takes a while the first time. */
+        private boolean loginNeeded() {
+            return watch.health().filter(SeenHealth.LogIn.class::isInstance).isPresent();
+        }
+
         private void checked() {
             repaint.run();
             fence.guard(() -> certificate.refresh(surroundings.sessions().standing()));

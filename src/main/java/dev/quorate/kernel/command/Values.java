@@ -1,6 +1,7 @@
 package dev.quorate.kernel.command;
 
 import java.util.List;
+import java.util.Optional;
 
 /** The contents of a bound line: its command and the value of each argument and flag, including defaults. */
 public interface Values {
@@ -18,6 +19,11 @@ public interface Values {
      */
     default boolean endsWithBareWord() {
         return false;
+    }
+
+    /** The last argument with its quotes, as it was typed in the console or a script. Empty for arguments of the process. */
+    default Optional<String> lastWordAsTyped() {
+        return Optional.empty();
     }
 
     /** Whether the flag is given on the line. */

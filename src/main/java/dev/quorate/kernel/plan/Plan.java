@@ -14,4 +14,9 @@ public record Plan(String name, String goOn, List<Stage> stages) {
     public Plan {
         stages = stages.stream().filter(stage -> !stage.steps().isEmpty()).toList();
     }
+
+    /** A plan that continues when {@code command} is run again. */
+    public static Plan ofCommand(String command, List<Stage> stages) {
+        return new Plan(command, "run '" + command + "' again", stages);
+    }
 }

@@ -52,7 +52,7 @@ class OldSpellingsTest {
                 "rmdir /a        | etcd has no directories; to delete all keys with a prefix, run del"
                         + " PREFIX --prefix",
                 "setdir /a       | etcd has no directories; create the keys directly with put",
-                "updatedir /a    | etcd has no directories; to keep expiring keys alive, run lease keep-alive",
+                "updatedir /a    | etcd has no directories; to keep expiring keys alive, run lease keep-alive LEASE",
                 "update k v      | to create or update a key, run put KEY VALUE",
                 "exec-watch k    | to run a command for each event, use watch KEY -- COMMAND",
                 "set k v         | to write a key: put KEY VALUE",

@@ -56,8 +56,8 @@ class PromptPainterTest {
 
     @Test
     void saysThatALoginIsNeeded() {
-        assertThat(prompt("prod", new SeenHealth.LogIn())).isEqualTo("prod log in › ");
-        assertThat(prompt(null, new SeenHealth.LogIn())).isEqualTo("127.0.0.1:2379 log in › ");
+        assertThat(prompt("prod", new SeenHealth.LogIn())).isEqualTo("prod NOT-LOGGED-IN › ");
+        assertThat(prompt(null, new SeenHealth.LogIn())).isEqualTo("127.0.0.1:2379 NOT-LOGGED-IN › ");
     }
 
     @Test

@@ -60,12 +60,12 @@ final class CallFailures {
         if (failure.unanswered()) {
             return unanswered(rpc, failure);
         }
-        return refused(failure);
+        return refused(rpc, failure);
     }
 
-    private static Failure refused(CallFailedException failure) {
+    private static Failure refused(Rpc<?, ?> rpc, CallFailedException failure) {
         return KnownRefusal.in(failure)
-                .map(known -> new Failure(failure.words(), known.hint(), ExitCode.ERROR, known.refusal()))
+                .map(known -> new Failure(failure.words(), known.hint(rpc), ExitCode.ERROR, known.refusal()))
                 .orElseGet(() -> Failure.of(ExitCode.ERROR, failure.words()));
     }
 
@@ -100,7 +100,8 @@ final class CallFailures {
                 failure.words()
                         + newest.map(revision -> " (the current revision is " + revision + ")")
                                 .orElse(""),
-                "request an existing revision, or omit the revision to use the current one",
+                newest.map(revision -> "specify revision " + revision + " or an earlier one")
+                        .orElse("run status to see the current revision"),
                 ExitCode.ERROR);
     }
 

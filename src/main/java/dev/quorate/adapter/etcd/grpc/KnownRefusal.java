@@ -37,8 +37,7 @@ enum KnownRefusal {
             Refusal.NOT_LOGGED_IN),
     PERMISSION_DENIED(
             "permission denied",
-            "log in as a user who has this permission; to check a user's permissions, run access can"
-                    + " USER read KEY",
+            "log in as a user who has this permission; to check a user's permissions, run access can USER read KEY",
             Refusal.NOT_PERMITTED),
     AUTH_OFF("authentication is not enabled", "to enable authentication, run auth enable"),
     INVALID_TOKEN(
@@ -88,12 +87,12 @@ enum KnownRefusal {
     DOWNGRADE_RUNS(
             "cluster has a downgrade job in progress", "finish the downgrade, or cancel it with downgrade cancel"),
     NO_DOWNGRADE("no inflight downgrade job", "to start a downgrade, run downgrade enable VERSION"),
-    LOST_PERMISSION("permission is not granted to the role", "to see the permissions of the role, run role get"),
+    LOST_PERMISSION("permission is not granted to the role", "to see the permissions of the role, run role get ROLE"),
     USER_NOT_FOUND("user name not found", "to see the users, run user list", Refusal.UNKNOWN_USER),
     USER_EXISTS("user name already exists", "to see the users, run user list"),
     ROLE_NOT_FOUND("role name not found", "to see the roles, run role list"),
     ROLE_EXISTS("role name already exists", "to see the roles, run role list"),
-    ROLE_NOT_GRANTED("role is not granted to the user", "to see the roles of the user, run user get"),
+    ROLE_NOT_GRANTED("role is not granted to the user", "to see the roles of the user, run user get USER"),
     OVER_REQUEST_LIMIT("message too large", "the request is larger than --max-request-bytes; increase that limit"),
     OVER_ANSWER_LIMIT(
             "gRPC message exceeds maximum size", "the response is larger than --max-recv-bytes; increase that limit"),
@@ -119,8 +118,20 @@ enum KnownRefusal {
         return refusal;
     }
 
-    String hint() {
-        return hint;
+    /** Only the calls that work on keys are decided by a permission. All others require a role. */
+    String hint(Rpc<?, ?> rpc) {
+        if (this != PERMISSION_DENIED) {
+            return hint;
+        }
+        return switch (rpc.name()) {
+            case "KV.Put", "KV.DeleteRange", "KV.Txn", "Lease.LeaseRevoke" -> hint.replace(" read ", " write ");
+            default ->
+                rpc.name().startsWith("KV.Range")
+                                || rpc.name().startsWith("Lease.")
+                                || rpc.name().startsWith("Watch.")
+                        ? hint
+                        : "this command requires the root role; to log in as root, run set user root";
+        };
     }
 
     static Optional<KnownRefusal> in(CallFailedException failure) {

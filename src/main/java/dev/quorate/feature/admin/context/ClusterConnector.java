@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.context;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Context;
 import dev.quorate.session.ContextStore;
@@ -43,13 +44,14 @@ public final class ClusterConnector {
      * @param save name of the context to save the connection as; empty to save none
      */
     Connected connect(String endpoints, Optional<String> save) throws Exception {
+
         SettingValues options = sessions.current().layers().line().only(Part.CONNECTION);
         Session next = resolver.connectedTo(sessions.standing(), options.with(SettingName.ENDPOINTS, endpoints));
         Optional<Context> context = save.map(name -> resolver.contextOf(next, name));
-        connections.forgetPasswords();
+        connections.forgetPassword(next);
         Session asking =
                 resolver.overlay(next, sessions.current().layers().line().only(Part.TIMING));
-        ClusterState state = sessions.under(asking, () -> answering(asking, next));
+        ClusterState state = sessions.under(asking, () -> answering(asking, next, endpoints));
         Optional<String> start = context.flatMap(contexts::saveForLater);
         sessions.change(context.map(saved -> resolver.savedAs(next, saved)).orElse(next));
         return new Connected(state, save, start);
@@ -59,11 +61,17 @@ public final class ClusterConnector {
         return sessions.standing().warning();
     }
 
-    private ClusterState answering(Session session, Session wanted) throws InterruptedException {
+    private ClusterState answering(Session session, Session wanted, String typed) throws InterruptedException {
         ProbeResult look = ClusterProbe.look(
                 connections.client(), ProbeTimeouts.within(session.etcd().timeouts()));
         return switch (look) {
             case ClusterState state -> state;
+            case ProbeResult.Nothing _
+            when contexts.names().contains(typed) ->
+                throw OperatorException.of(
+                        ExitCode.BAD_CONNECTION,
+                        "no host named " + typed + " responded, but there is a saved context with that name",
+                        "to switch to the context, run: use " + Quoting.of(typed));
             case ProbeResult.Nothing nothing -> {
                 sessions.failedToConnect(wanted);
                 throw silent(nothing.replies());

@@ -12,7 +12,6 @@ import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
-import dev.quorate.session.Connections;
 import dev.quorate.session.Context;
 import dev.quorate.session.ContextStore;
 import dev.quorate.session.Session;
@@ -35,20 +34,19 @@ public final class ContextCommands implements CommandGroup {
             Argument.required("name", ValueTypes.TEXT.named("name"), "the name to save it under");
     private static final Argument<Optional<String>> WHICH =
             Argument.optional("name", SAVED, "a saved context (default: the current context)");
+    private static final Argument<Optional<String>> TARGET =
+            Argument.optional("name", SAVED, "a saved context, or - for the cluster that was in use before");
     private static final Flag<Boolean> NONE =
             Flag.bool("none", "uses no context, only the settings from the environment");
 
     private final Sessions sessions;
     private final SessionResolver resolver;
     private final ContextStore contexts;
-    private final Connections connections;
 
-    public ContextCommands(
-            Sessions sessions, SessionResolver resolver, ContextStore contexts, Connections connections) {
+    public ContextCommands(Sessions sessions, SessionResolver resolver, ContextStore contexts) {
         this.sessions = sessions;
         this.resolver = resolver;
         this.contexts = contexts;
-        this.connections = connections;
     }
 
     @Override
@@ -56,8 +54,9 @@ public final class ContextCommands implements CommandGroup {
         return List.of(
                 declare("use", "Switches to a saved context and makes it the default for new consoles")
                         .example("use prod")
+                        .details("The console keeps your login to each cluster until it exits.")
                         .alias("context use")
-                        .arguments(WHICH)
+                        .arguments(TARGET)
                         .flags(NONE)
                         .changesSession()
                         .explainedBy(this::describeUse)
@@ -90,32 +89,53 @@ public final class ContextCommands implements CommandGroup {
     }
 
     private void use(Invocation line) {
-        connections.forgetPasswords();
-        if (line.get(NONE)) {
-            useNone(line);
-            return;
+        Session next = wanted(line);
+        if (!line.dryRun() && line.get(NONE)) {
+            contexts.forgetCurrent();
+        } else if (!line.dryRun()) {
+            next.cluster().ifPresent(contexts::use);
         }
-        Context context = contexts.get(line.get(WHICH).orElseThrow(ContextCommands::noName));
-        if (!line.dryRun()) {
-            contexts.use(context.name());
+        sessions.change(next);
+        if (!line.get(NONE)) {
+            line.note("using " + described(next));
         }
-        sessions.change(resolver.using(sessions.standing(), context));
-        line.note("using " + context.name() + ": " + sessions.standing().endpointList());
+    }
+
+    private static String described(Session session) {
+        String user = session.login().map(login -> " as " + login.user()).orElse("");
+        return session.cluster()
+                .map(name -> name + user + ": " + session.endpointList())
+                .orElse(session.endpointList() + user);
     }
 
     private void describeUse(Invocation line) {
-        Session now = sessions.standing();
-        Session next = line.get(NONE)
-                ? resolver.withoutContext(now)
-                : resolver.using(now, contexts.get(line.get(WHICH).orElseThrow(ContextCommands::noName)));
-        resolver.differences(now, next).forEach(line::note);
+        resolver.differences(sessions.standing(), wanted(line)).forEach(line::note);
     }
 
-    private void useNone(Invocation line) {
-        if (!line.dryRun()) {
-            contexts.forgetCurrent();
+    private Session wanted(Invocation line) {
+        if (line.get(NONE)) {
+            return resolver.withoutContext(sessions.standing());
         }
-        sessions.change(resolver.withoutContext(sessions.standing()));
+        String name = line.get(TARGET).orElseThrow(ContextCommands::noName);
+        if (!name.equals("-")) {
+            return using(name, sessions.lastOn(name));
+        }
+        Session previous = sessions.previous().orElseThrow(ContextCommands::noPrevious);
+        return previous.cluster()
+                .map(saved -> using(saved, Optional.of(previous)))
+                .orElseGet(() -> resolver.returnedTo(sessions.standing(), previous));
+    }
+
+    private Session using(String name, Optional<Session> earlier) {
+        Session next = resolver.using(sessions.standing(), contexts.get(name));
+        return earlier.map(session -> resolver.withLoginOf(session, next)).orElse(next);
+    }
+
+    private static OperatorException noPrevious() {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                "there is no cluster to go back to, because this console or script has used only one",
+                "run 'context list' to see the saved contexts, then 'use NAME'");
     }
 
     private void list(Invocation line) {

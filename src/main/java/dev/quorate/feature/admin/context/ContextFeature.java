@@ -13,7 +13,7 @@ public record ContextFeature(SharedServices shared) implements Feature {
         return List.of(
                 new ConnectCommands(new ClusterConnector(
                         shared.sessions(), shared.resolver(), shared.contexts(), shared.connections())),
-                new ContextCommands(shared.sessions(), shared.resolver(), shared.contexts(), shared.connections()),
+                new ContextCommands(shared.sessions(), shared.resolver(), shared.contexts()),
                 new IdentityCommands(new SessionIdentity(shared.sessions(), shared.connections(), shared.clock())),
                 new ProtectionCommands(shared.sessions(), shared.contexts(), shared.protection()),
                 new SettingCommands(shared.sessions(), shared.resolver(), shared.connections()));

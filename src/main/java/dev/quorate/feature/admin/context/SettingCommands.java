@@ -79,13 +79,21 @@ public final class SettingCommands implements CommandGroup {
                         .runs(this::toggleExpand));
     }
 
-    private void set(Invocation line) {
-        forgetPasswords(line.get(NAME));
-        sessions.change(withValue(line));
+    /** The password is asked for at once. Otherwise the operator might type it at the next prompt, where it is shown. */
+    private void set(Invocation line) throws Exception {
+        Session next = withValue(line);
+        forgetPassword(line.get(NAME), next);
+        if (line.get(NAME) == SettingName.USER && !sessions.inScript()) {
+            sessions.under(next, () -> {
+                connections.logIn();
+                return next;
+            });
+        }
+        sessions.change(next);
     }
 
     private void unset(Invocation line) {
-        forgetPasswords(line.get(NAME));
+        forgetPassword(line.get(NAME), sessions.standing());
         sessions.change(withoutValue(line));
     }
 
@@ -111,9 +119,9 @@ public final class SettingCommands implements CommandGroup {
         return resolver.without(sessions.standing(), line.get(NAME));
     }
 
-    private void forgetPasswords(SettingName changed) {
+    private void forgetPassword(SettingName changed, Session session) {
         if (changed.part() == SettingName.Part.CONNECTION) {
-            connections.forgetPasswords();
+            connections.forgetPassword(session);
         }
     }
 

@@ -109,7 +109,7 @@ public final class MemberCommands implements CommandGroup {
                 .answeredByMembers()
                 .effect(Effect.WRITES)
                 .details("It is safer to add the member with --learner. A learner does not vote until you run"
-                        + " 'member promote'.")
+                        + " 'member promote NAME'.")
                 .arguments(NEW_NAME)
                 .flags(PEER_URLS, LEARNER)
                 .runs(this::add);

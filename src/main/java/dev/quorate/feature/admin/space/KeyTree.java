@@ -30,7 +30,7 @@ record KeyTree(List<Branch> branches) {
     record Branch(KeyGroup group, Bytes parent, int depth, boolean rest) {
 
         private boolean canOpen(int deepest) {
-            return !rest && depth < deepest && !group.range().isSingle() && group.count() > 1;
+            return !rest && depth < deepest && !group.range().isSingle() && group.count() > 0;
         }
     }
 
@@ -87,6 +87,9 @@ record KeyTree(List<Branch> branches) {
     /** The groups below {@code branch}. None if it has only single keys, and too many of them to show. */
     private static List<Branch> children(PrefixSizes groups, Branch branch, Bytes base, int room) {
         List<KeyGroup> found = groups.below(base, room);
+        if (found.size() == 1 && found.getFirst().prefix().equals(base)) {
+            return List.of();
+        }
         Optional<KeyGroup> rest = found.size() < room ? Optional.empty() : groups.rest(base, found.getLast());
         if (rest.isPresent() && found.stream().allMatch(group -> group.range().isSingle())) {
             return List.of();

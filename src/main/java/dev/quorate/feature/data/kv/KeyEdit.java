@@ -54,7 +54,7 @@ final class KeyEdit {
                 .alias("kv edit")
                 .details("""
                         Opens the value in $VISUAL, $EDITOR or vi. The value is written only if you changed it and no other client changed the key in the meantime. The key keeps its lease. To undo the change, run kv revert --last.
-                        JSON that is stored on one line opens indented, and is stored on one line again. Valid JSON is never replaced by invalid JSON. At a terminal, the changed lines are shown.
+                        JSON that is stored on one line opens indented, and is stored on one line again. Valid JSON is never replaced by invalid JSON. The same applies to YAML, if the key ends in .yaml or .yml, or its value is a YAML mapping of several lines. At a terminal, the changed lines are shown.
 
                           edit /app/config.yaml""")
                 .arguments(KEY)
@@ -73,7 +73,8 @@ final class KeyEdit {
         Bytes opened = json.map(value -> bytes(value.opened())).orElse(before);
         try (EditedFile file =
                 EditedFile.of("value" + (json.isPresent() ? ".json" : extension(line.get(KEY))), opened)) {
-            Bytes typed = json.isPresent() ? editedJson(file, line) : edited(file, line);
+            Optional<ValueSyntax> syntax = ValueSyntax.of(line.get(KEY), text(before));
+            Bytes typed = syntax.isPresent() ? edited(file, line, syntax.get(), opened) : edited(file, line);
             Bytes now = json.map(value -> bytes(value.restyled(text(typed)))).orElse(typed);
             if (now.equals(before)) {
                 line.note("the value is unchanged, so nothing was written");
@@ -90,23 +91,24 @@ final class KeyEdit {
         }
     }
 
-    /** At a terminal, the operator can correct a text that is no longer valid JSON. */
-    private Bytes editedJson(EditedFile file, Invocation line) throws IOException, InterruptedException {
+    /** At a terminal, the operator can correct a text that is no longer valid. */
+    private Bytes edited(EditedFile file, Invocation line, ValueSyntax syntax, Bytes opened)
+            throws IOException, InterruptedException {
         while (true) {
             Bytes typed = edited(file, line);
             Optional<String> fault =
-                    RawText.isUnicode(text(typed)) ? JsonValue.fault(text(typed)) : Optional.of("it is not UTF-8");
-            if (fault.isEmpty()) {
+                    RawText.isUnicode(text(typed)) ? syntax.fault(text(typed)) : Optional.of("it is not UTF-8");
+            if (fault.isEmpty() || typed.equals(opened)) {
                 return typed;
             }
             // The text must survive an interruption of the question too.
             Path kept = file.keep();
-            String what = "the new value is not valid JSON (" + fault.get() + ")";
+            String what = "the new value is not valid " + syntax + " (" + fault.get() + ")";
             if (!line.interactive() || !reopens(line, what, kept)) {
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         what + "; nothing was written",
-                        "to store something other than JSON, run put; " + whereItIs(kept));
+                        "to store something other than " + syntax + ", run put KEY VALUE; " + whereItIs(kept));
             }
         }
     }

@@ -75,7 +75,7 @@ public final class KvCommands implements CommandGroup {
     }
 
     private void put(Invocation line) {
-        PutRequest request = PutArguments.request(line, () -> PutArguments.all(line.input()));
+        PutRequest request = PutArguments.request(line, () -> PutArguments.input(line));
         Optional<Long> ttl = PutArguments.timeToLive(line);
         if (ttl.isPresent()) {
             request = request.withLease(lease(ttl.get(), line));

@@ -9,6 +9,7 @@ import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.Secrecy;
 import dev.quorate.kernel.command.ValueFile;
 import dev.quorate.kernel.command.ValueTypes;
@@ -20,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** The arguments and flags of {@code put}. */
 final class PutArguments {
@@ -44,6 +46,8 @@ final class PutArguments {
 
     /** Maximum size of a value from standard input, in bytes. It is more than etcd accepts, and fits into memory. */
     private static final int LARGEST_VALUE = 128 << 20;
+
+    private static final Pattern UNQUOTED_OBJECT = Pattern.compile("\\{[\\w.-]++:[^\"\\s][^\"]*}");
 
     private PutArguments() {}
 
@@ -103,8 +107,13 @@ final class PutArguments {
         return line.get(FILE).map(Path::of).or(() -> line.get(VALUE).flatMap(word -> ValueFile.named(word, line)));
     }
 
-    /** A note for a value that is stored as it is, though it looks as if a file or a secret was meant. */
-    static Optional<String> remark(Values line) {
+    /** A note for a value that is stored as it is, though it looks as if JSON, a file or a secret was meant. */
+    static Optional<String> remark(Invocation line) {
+        if (line.get(VALUE).filter(value -> hasLostQuotes(value, line)).isPresent()) {
+            return Optional.of(
+                    "warning: the double quotes were removed, so the stored value is not valid JSON; to keep them,"
+                            + " put the whole value in single quotes: put KEY '{\"name\":1}'");
+        }
         if (line.endsWithBareWord()
                 && line.get(VALUE).filter(Secrecy::isReference).isPresent()) {
             return Optional.of("the text was stored literally, because only passwords and tokens can be references; to"
@@ -116,6 +125,22 @@ final class PutArguments {
                 .filter(name -> NamedFile.isRegular(name))
                 .map(name -> "the text was stored literally; to store the contents of the file, specify --from-file "
                         + Quoting.of(name));
+    }
+
+    /** A shell has removed the quotes before Quorate sees them, so there the form of the value must decide. */
+    private static boolean hasLostQuotes(String value, Invocation line) {
+        return line.lastWordAsTyped()
+                .map(typed -> !typed.equals(value) && JsonValue.of(typed).isPresent())
+                .orElseGet(() ->
+                        line.interactive() && UNQUOTED_OBJECT.matcher(value).matches());
+    }
+
+    /** Reads the value from standard input. A person is told so, because the command seems to hang otherwise. */
+    static Bytes input(Invocation line) {
+        if (line.interactive() && line.document().isEmpty()) {
+            line.note("Type the value, then press Ctrl-D on an empty line. To cancel, press Ctrl-C.");
+        }
+        return all(line.input());
     }
 
     private static Bytes notEmpty(Bytes value) {

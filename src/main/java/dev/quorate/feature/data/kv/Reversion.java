@@ -102,7 +102,7 @@ final class Reversion {
         Keys keys = connections.client().keys();
         KeyRestore restore = new KeyRestore(connections, journal);
         if (line.get(KEY).isEmpty()) {
-            restore.run(line, line.get(LAST) ? lastWrites(keys) : List.of(fromFile(line, keys)));
+            restore.run(line, line.get(LAST) ? lastWrites(line, keys) : List.of(fromFile(line, keys)));
             return;
         }
         Bytes key = Bytes.of(line.get(KEY).get());
@@ -171,7 +171,7 @@ final class Reversion {
         }
     }
 
-    private List<KeyChanges.Source> lastWrites(Keys keys) {
+    private List<KeyChanges.Source> lastWrites(Invocation line, Keys keys) {
         long cluster = clusterId();
         List<UndoJournal.Write> writes = journal.last(cluster);
         if (writes.isEmpty()) {
@@ -179,6 +179,10 @@ final class Reversion {
                     ExitCode.MISSING,
                     "there is no record of a write to this cluster from this machine",
                     "run kv history KEY to see the revisions of a key, then kv revert KEY --rev N to restore one");
+        }
+        if (line.interactive()) {
+            line.note("Undoing the last write from this machine (revision %d). Run the command again to redo it."
+                    .formatted(writes.getLast().revision()));
         }
         UndoFile file = journal.deleted(cluster, writes.getFirst().revision());
         if (writes.size() == 1 && file.holds(writes.getFirst().range())) {

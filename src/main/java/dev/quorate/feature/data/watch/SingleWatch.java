@@ -26,7 +26,7 @@ record SingleWatch(Invocation line, Watches watches, WatchArguments watch) {
             await(watch.request(), listener);
             while (continues(coverage)) {
                 long revision = coverage.resumption().orElseThrow();
-                line.note("the watch continues at revision " + revision + "; run get to see the current values");
+                line.note("the watch continues at revision " + revision + "; run get KEY to see the current values");
                 await(watch.request().withStartRevision(revision), listener);
             }
         }

@@ -10,13 +10,16 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.finding.Finding;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -158,5 +161,20 @@ public final class PlainYaml {
                 "line " + lastLine + " or a later line contains a control character, or is not UTF-8";
             case null, default -> "near line " + lastLine + ": " + error.getOriginalMessage();
         };
+    }
+
+    /** Where and why {@code text} is not YAML. It may have several documents, aliases and custom tags. */
+    public static Optional<String> syntaxError(String text) {
+        LoaderOptions options = new LoaderOptions();
+        options.setCodePointLimit(Integer.MAX_VALUE);
+        options.setMaxAliasesForCollections(Integer.MAX_VALUE);
+        try {
+            new Yaml(options).composeAll(new StringReader(text)).forEach(_ -> {});
+            return Optional.empty();
+        } catch (MarkedYAMLException e) {
+            return Optional.of("line " + (e.getProblemMark().getLine() + 1) + ": " + e.getProblem());
+        } catch (YAMLException _) {
+            return Optional.of("it has a control character, or is nested too deeply");
+        }
     }
 }

@@ -12,6 +12,7 @@ import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Context;
 import dev.quorate.session.ContextStore;
+import dev.quorate.session.PasswordPrompt;
 import dev.quorate.session.Protection;
 import dev.quorate.session.Protection.State;
 import dev.quorate.session.SessionResolver;
@@ -47,6 +48,8 @@ class ContextCommandsTest {
     private ContextStore contexts;
     private SessionResolver resolver;
     private Sessions sessions;
+    private Connections connections;
+    private final List<String> asked = new ArrayList<>();
     private Protection protection;
     private List<CommandSpec> commands;
 
@@ -56,10 +59,10 @@ class ContextCommandsTest {
         resolver = new SessionResolver(Map.of("ETCDCTL_WRITE_OUT", "json"), contexts);
         protection = new Protection(contexts, Clock.fixed(NOW, ZoneOffset.UTC));
         sessions = new Sessions(resolver.forOneLine());
-        Connections connections = new Connections(sessions, this::connect, prompt -> "typed".toCharArray());
+        connections = new Connections(sessions, this::connect, new Person());
         commands = List.<CommandGroup>of(
                         new ConnectCommands(new ClusterConnector(sessions, resolver, contexts, connections)),
-                        new ContextCommands(sessions, resolver, contexts, connections),
+                        new ContextCommands(sessions, resolver, contexts),
                         new ProtectionCommands(sessions, contexts, protection),
                         new SettingCommands(sessions, resolver, connections))
                 .stream()
@@ -275,6 +278,77 @@ class ContextCommandsTest {
         assertThatThrownBy(() -> run("protect"))
                 .hasMessage("no context is in use, and only a saved context can be protected");
         assertThatThrownBy(() -> run("protect", "nope")).hasMessage("there is no context named \"nope\"");
+    }
+
+    @Test
+    void asksForThePasswordAsSoonAsTheUserIsSet() throws Exception {
+        save("prod", URL);
+        run("use", "prod");
+
+        run("set", "user", "root");
+
+        assertThat(asked).containsExactly("Password for root: ");
+    }
+
+    @Test
+    void aScriptIsAskedOnlyWhenItConnects() throws Exception {
+        sessions.script(() -> run("set", "user", "root"));
+
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void keepsTheLoginOfEachClusterAndGoesBack() throws Exception {
+        save("prod", URL);
+        save("dev", "d:2379");
+        run("use", "prod");
+        run("set", "user", "root");
+
+        run("use", "dev");
+        assertThat(sessions.standing().login()).isEmpty();
+        assertThat(run("use", "-").notes()).containsExactly("using prod as root: " + URL);
+        assertThat(connections.login()).contains(new EtcdSettings.Credentials("root", "typed"));
+        assertThat(asked).hasSize(1);
+        assertThat(run("use", "-").notes()).containsExactly("using dev: d:2379");
+        assertThat(run("use", "prod").notes()).containsExactly("using prod as root: " + URL);
+    }
+
+    @Test
+    void sendsNoLoginToAContextWhoseEndpointsHaveChanged() throws Exception {
+        save("prod", URL);
+        run("use", "prod");
+        run("set", "user", "root:secret");
+        run("use", "--none");
+        save("prod", "other:2379");
+
+        run("use", "prod");
+
+        assertThat(sessions.standing().login()).isEmpty();
+    }
+
+    @Test
+    void goesBackToAConnectionThatWasNotSaved() throws Exception {
+        assertThatThrownBy(() -> run("use", "-")).hasMessageContaining("no cluster to go back to");
+        save("dev", "d:2379");
+        run("connect", URL);
+        run("use", "dev");
+
+        run("use", "-");
+
+        assertThat(sessions.standing().endpointList()).isEqualTo(URL);
+    }
+
+    private final class Person implements PasswordPrompt {
+        @Override
+        public char[] ask(String prompt) {
+            asked.add(prompt);
+            return "typed".toCharArray();
+        }
+
+        @Override
+        public boolean person() {
+            return true;
+        }
     }
 
     private void save(String name, String endpoints) {

@@ -11,8 +11,10 @@ import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.kernel.command.EtcdctlMode;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code edit}, {@code tree}, key files and the output for terminals, on a real member. Editors are commands that change the file by themselves. */
 class EditIT {
@@ -286,5 +290,75 @@ class EditIT {
             assertThat(plain.succeeds("get", "/shown/binary").output()).doesNotContain("bytes");
             assertThat(plain.succeeds("get", "/shown/none").error()).isEmpty();
         }
+    }
+
+    @Test
+    void neverReplacesValidYamlByInvalidYaml() {
+        program("").run("put", "/yaml/conf.yaml", "port: 5432");
+        program("").run("put", "/yaml/conf", "host: db\nport: 5432\n");
+        program("").run("put", "/yaml/text", "note: port 5432");
+
+        for (String key : List.of("/yaml/conf.yaml", "/yaml/conf")) {
+            assertThat(program("sed -i 's/5432/[5432/'").fails("edit", key).errorText())
+                    .contains("not valid YAML (line");
+            assertThat(value(key)).doesNotContain("[");
+        }
+        program("sed -i 's/port/[port/'").succeeds("edit", "/yaml/text");
+    }
+
+    @Test
+    void putWarnsIfJsonHasLostItsQuotes() {
+        assertThat(program("").runScript("get x; put /j {\"ttl\":30}").errorText())
+                .contains("double quotes were removed");
+        assertThat(program("")
+                        .runScript("put /j '{\"ttl\":30}'; put /j '{ttl:30}'; put /j [1]")
+                        .error())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "jsonl"})
+    void importsTheOutputOfGet(String format) throws IOException {
+        program("")
+                .scriptSucceeds("put /own/a 'x \"y\"\n'; put /own/b $'\\xff\\x00'; put /own/c ''; put /own/d '\\x41'");
+        String before = program("").run("kv", "export", "/own/").output();
+        Path file = Files.writeString(
+                home.resolve("keys"),
+                program("").run("get", "/own/", "--prefix", "-w", format).output());
+        program("").succeeds("del", "/own/", "--prefix", "--yes");
+
+        program("").succeeds("kv", "import", file.toString(), "--prefix", "/own/", "--yes");
+
+        assertThat(program("").run("kv", "export", "/own/").output()).isEqualTo(before);
+    }
+
+    @Test
+    void exportsNoYamlUnderTheNameOfAnotherFormat() {
+        Path file = home.resolve("app.csv");
+
+        assertThat(program("").fails("kv", "export", "", file.toString()).errorText())
+                .contains("--prefix -w csv > " + file);
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void treeShowsTheLevelsOfASingleKey() {
+        program("").run("put", "/one/db/host", "x");
+
+        assertThat(program("").run("tree", "/one/").output()).contains("  db/, 1", "    host, 1");
+    }
+
+    @Test
+    void aRecordingWarnsBeforeItsFirstWriteToAnotherCluster() throws IOException {
+        Path script = home.resolve("steps");
+        Files.writeString(script, "# Recorded on the cluster sandbox at 2026-01-01T00:00:00Z.\nget a\n");
+        assertThat(program("").succeeds("run", script.toString()).error()).isEmpty();
+
+        Files.writeString(script, "put /recorded 1\nput /recorded 2\n", StandardOpenOption.APPEND);
+
+        assertThat(program("").succeeds("run", script.toString()).error())
+                .singleElement()
+                .asString()
+                .startsWith("warning: " + script + " was recorded on sandbox, but is running on 127.");
     }
 }

@@ -14,6 +14,7 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.Connections;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,6 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** {@code kv export}: writes the keys of a prefix as a key file. */
 record KeyExport(Connections connections) {
@@ -30,6 +34,9 @@ record KeyExport(Connections connections) {
             Argument.required("prefix", ValueTypes.KEY, "the prefix of the keys; \"\" for all keys");
     private static final Argument<Optional<String>> FILE =
             Argument.optional("file", ValueTypes.FILE, "the file to write (default: standard output)");
+
+    private static final Pattern OTHER_FORMAT =
+            Pattern.compile("\\.(csv|tsv|jsonl|ndjson|md|xml|toml|ini|properties|env|xlsx?|gz|zip)$");
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("kv export", "Writes the keys with a prefix to a JSON or YAML file")
@@ -45,6 +52,7 @@ record KeyExport(Connections connections) {
 
     void run(Invocation line) {
         Optional<String> file = line.get(FILE).filter(name -> !name.equals("-"));
+        file.ifPresent(name -> refuseOtherFormat(name, line));
         var writer = new KeyFileWriter(file.flatMap(KeyFileFormat::ofName).orElseGet(() -> format(line)));
         Bytes prefix = Bytes.of(line.get(PREFIX));
         try {
@@ -73,6 +81,22 @@ record KeyExport(Connections connections) {
             line.note("warning: leases are not exported, so " + keys(writer.leased())
                     + " with a lease will not expire if imported into another cluster");
         }
+    }
+
+    /** Other programs would trust the extension. */
+    private static void refuseOtherFormat(String file, Invocation line) {
+        Matcher extension = OTHER_FORMAT.matcher(file.toLowerCase(Locale.ROOT));
+        if (!extension.find()) {
+            return;
+        }
+        String format = extension.group(1);
+        throw OperatorException.of(
+                ExitCode.BAD_ARGUMENTS,
+                "nothing was exported: kv export writes JSON or YAML, but the file name ends in ." + format,
+                Set.of("csv", "jsonl", "md").contains(format)
+                        ? "use a name that ends in .json or .yaml, or run: get %s --prefix -w %s > %s"
+                                .formatted(Quoting.of(line.get(PREFIX)), format, Quoting.of(file))
+                        : "use a name that ends in .json or .yaml");
     }
 
     private static KeyFileFormat format(Invocation line) {

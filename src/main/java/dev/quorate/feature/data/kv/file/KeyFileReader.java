@@ -32,6 +32,8 @@ final class KeyFileReader {
 
     private final String source;
     private final JsonParser parser;
+    private long printedKeys;
+    private boolean printedValues;
 
     private KeyFileReader(String source, JsonParser parser) {
         this.source = source;
@@ -82,9 +84,7 @@ final class KeyFileReader {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token == JsonToken.START_OBJECT) {
                     found = true;
-                    while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                        entries.accept(entry());
-                    }
+                    document(entries);
                 } else if (!parser.getText().isEmpty()) {
                     throw invalid("expected keys with their values, but found a list or plain text", EXAMPLE);
                 }
@@ -92,8 +92,89 @@ final class KeyFileReader {
             if (!found) {
                 throw refusal(source + " is empty", EXAMPLE);
             }
+            if (printedKeys > 0 && !printedValues) {
+                throw refusal(
+                        "no key in " + source + " has a value, so it was probably written by get --keys-only",
+                        "run get again without --keys-only, or use kv export");
+            }
         } catch (JsonProcessingException e) {
             throw refusal(source + " is not valid " + syntaxError(e), "correct the file, then import it again");
+        }
+    }
+
+    /** Reads one object: keys with their values, the output of {@code get -w json}, or one key as {@code get} prints it. */
+    private void document(Consumer<KeyEntry> entries) throws IOException {
+        PrintedKey printed = new PrintedKey();
+        boolean plain = parser instanceof YAMLParser;
+        for (int count = 0; parser.nextToken() == JsonToken.FIELD_NAME; count++) {
+            int line = parser.currentTokenLocation().getLineNr();
+            Bytes key = key();
+            parser.nextToken();
+            if (count == 0 && isResponseHeader(key)) {
+                response(entries);
+                return;
+            }
+            KeyEntry entry = new KeyEntry(key, value(key), line);
+            if (plain || !printed.add(entry, parser.currentToken().isNumeric())) {
+                plain = true;
+                printed.release(entries);
+                entries.accept(entry);
+            }
+        }
+        if (printed.isComplete(source)) {
+            entries.accept(decoded(printed));
+        } else {
+            printed.release(entries);
+        }
+    }
+
+    /** Moves to the first field of a value that is an object. */
+    private boolean isResponseHeader(Bytes key) throws IOException {
+        return parser.currentToken() == JsonToken.START_OBJECT
+                && "cluster_id".equals(parser.nextFieldName())
+                && key.text().equals("header");
+    }
+
+    private void response(Consumer<KeyEntry> entries) throws IOException {
+        if (parser instanceof YAMLParser) {
+            throw invalid(
+                    "this is the output of get -w yaml, which cannot be imported", "use kv export, or get -w json");
+        }
+        while (parser.nextToken() != JsonToken.END_OBJECT) {
+            parser.skipChildren();
+        }
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            String field = parser.currentName();
+            JsonToken start = parser.nextToken();
+            if (field.equals("more") && start == JsonToken.VALUE_TRUE) {
+                throw invalid("this output of get is incomplete", "run get again without --limit");
+            }
+            while (field.equals("kvs") && start == JsonToken.START_ARRAY && parser.nextToken() != JsonToken.END_ARRAY) {
+                entries.accept(decoded(printedKey()));
+            }
+            parser.skipChildren();
+        }
+    }
+
+    private PrintedKey printedKey() throws IOException {
+        PrintedKey printed = new PrintedKey();
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            int line = parser.currentTokenLocation().getLineNr();
+            Bytes name = key();
+            boolean number = parser.nextToken().isNumeric();
+            printed.add(new KeyEntry(name, value(name), line), number);
+        }
+        return printed;
+    }
+
+    private KeyEntry decoded(PrintedKey printed) {
+        try {
+            KeyEntry entry = printed.decoded();
+            printedKeys++;
+            printedValues |= !entry.value().isEmpty();
+            return entry;
+        } catch (IllegalArgumentException e) {
+            throw invalid(String.valueOf(e.getMessage()), "export the keys again, with kv export");
         }
     }
 
@@ -107,8 +188,7 @@ final class KeyFileReader {
                         .description();
     }
 
-    private KeyEntry entry() throws IOException {
-        int line = parser.currentTokenLocation().getLineNr();
+    private Bytes key() throws IOException {
         String name = text();
         Bytes key = name.startsWith(KeyFileFormat.BINARY_KEY)
                 ? decoded(name.substring(KeyFileFormat.BINARY_KEY.length()))
@@ -116,11 +196,12 @@ final class KeyFileReader {
         if (key.isEmpty()) {
             throw invalid("the key is empty", "etcd does not allow an empty key; remove this entry");
         }
-        return new KeyEntry(key, value(key), line);
+        return key;
     }
 
+    /** The parser is at the start of the value, or at the first field of an object. */
     private Bytes value(Bytes key) throws IOException {
-        JsonToken token = parser.nextToken();
+        JsonToken token = parser.currentToken();
         if (token == JsonToken.VALUE_EMBEDDED_OBJECT) {
             return Bytes.wrap(parser.getBinaryValue());
         }
@@ -132,7 +213,8 @@ final class KeyFileReader {
         if (token.isScalarValue()) {
             return Bytes.of(text());
         }
-        if (KeyFileFormat.BINARY_VALUE.equals(parser.nextFieldName())
+        if (KeyFileFormat.BINARY_VALUE.equals(
+                        token == JsonToken.FIELD_NAME ? parser.currentName() : parser.nextFieldName())
                 && parser.nextToken().isScalarValue()) {
             Bytes value = decoded(text());
             if (parser.nextToken() == JsonToken.END_OBJECT) {
@@ -148,7 +230,9 @@ final class KeyFileReader {
         if (parser instanceof YAMLParser yaml
                 && (yaml.isCurrentAlias()
                         || (yaml.getTypeId() != null && !yaml.getTypeId().endsWith(":str")))) {
-            throw invalid("YAML aliases and tags are not supported", "put text that begins with * or ! in quotes");
+            throw invalid(
+                    "YAML aliases and tags are not supported",
+                    "replace each alias with its value, and remove the tags; if the text itself begins with * or !, put it in quotes");
         }
         String text = parser.getText();
         if (!RawText.isUnicode(text)) {

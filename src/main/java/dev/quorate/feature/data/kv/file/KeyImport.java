@@ -46,7 +46,7 @@ record KeyImport(Connections connections, UndoJournal journal, StateDirectory ho
                 .details("""
                         Checks the whole file, shows the differences and asks for confirmation. --dry-run prints all \
                         differences. Only keys that differ are written, and existing keys keep their leases. A large import \
-                        takes several transactions. To undo it, run kv revert --last.
+                        takes several transactions. To undo it, run kv revert --last. The output of get -w json and get -w jsonl can be imported too.
                         """)
                 .example("kv import app.yaml")
                 .example("kv import app.yaml --prefix /app/ --delete")

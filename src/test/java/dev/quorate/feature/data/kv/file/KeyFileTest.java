@@ -156,4 +156,37 @@ class KeyFileTest {
             assertThat(directory).isEmptyDirectory();
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'key':'/a','value':'1','version':'1','create_revision':'2','mod_revision':'2','lease':'0'}",
+                "{'key':'L2E=','create_revision':2,'mod_revision':2,'version':1,'value':'MQ=='}",
+                "{'header':{'cluster_id':14841639068965178418,'revision':2},'kvs':[{'key':'L2E=','mod_revision':2,'value':'MQ=='}],'count':1}"
+            })
+    void readsWhatGetPrints(String json) throws IOException {
+        assertThat(read(json.replace('\'', '"').getBytes(UTF_8))).containsExactly(entry("/a", "1"));
+    }
+
+    @Test
+    void keysMayHaveTheNamesOfTheFieldsThatGetPrints() throws IOException {
+        assertThat(read("{\"key\":\"a\",\"value\":\"b\"}{\"header\":{\"base64\":\"MQ==\"},\"lease\":\"2\"}"
+                        .getBytes(UTF_8)))
+                .containsExactly(entry("key", "a"), entry("value", "b"), entry("header", "1"), entry("lease", "2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{'header':{'cluster_id':1},'kvs':[{'key':'L2E=','mod_revision':2}]} | --keys-only",
+                "{'header':{'cluster_id':1},'kvs':[{'key':'L2E=','mod_revision':2,'value':'MQ=='}],'more':true} | incomplete",
+                "{'header':{'cluster_id':1},'kvs':[{'key':'/a!','mod_revision':2,'value':'MQ=='}]} | Base64",
+                "{'header':{'cluster_id':1},'kvs':[1]} | no key",
+                "{'header':{'cluster_id':1,'kvs':[ | not valid JSON"
+            })
+    void refusesOutputOfGetThatWouldDamageKeys(String json, String reason) {
+        assertThatThrownBy(() -> read(json.replace('\'', '"').getBytes(UTF_8))).hasMessageContaining(reason);
+    }
 }
