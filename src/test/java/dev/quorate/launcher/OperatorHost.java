@@ -97,11 +97,10 @@ final class OperatorHost {
         }
     }
 
-    /** The indented lines of both sections, but for those about a cluster on other hosts. */
+    /** The indented lines, up to the one that deletes the sandbox. */
     private static List<String> readmeLines() throws IOException {
         String readme = Files.readString(Path.of("README.md"));
-        String played = readme.substring(readme.indexOf("## First cluster"), readme.indexOf("To work on a cluster"))
-                + readme.substring(readme.indexOf("## First rescue"), readme.indexOf("## Limits"));
+        String played = readme.substring(0, readme.indexOf("    sandbox down"));
         List<String> lines = Pattern.compile("(?m)^ {4}([^#\\n]+)")
                 .matcher(played)
                 .results()

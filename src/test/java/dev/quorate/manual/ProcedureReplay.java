@@ -50,7 +50,7 @@ public final class ProcedureReplay {
 
     /** @param shell starts a shell command on a terminal */
     public ProcedureReplay(String name, Function<String, TerminalDriver.Builder> shell) {
-        this.page = ManualPage.of(Path.of("docs/procedures", name));
+        this.page = ManualPage.of(Path.of("docs/procedures", name).normalize());
         this.shell = shell;
         this.expected = EXCHANGE.matcher(page.text())
                 .results()
@@ -159,8 +159,13 @@ public final class ProcedureReplay {
         }
     }
 
+    /** Starts a shell command on a terminal that the caller drives. */
+    TerminalDriver open(String command) throws IOException {
+        return shell.apply(command).size(COLUMNS, 150).patience(Duration.ofMinutes(2)).start();
+    }
+
     /** What confirms the question at the cursor; empty if there is no question. */
-    private static String answer(Screen screen) {
+    static String answer(Screen screen) {
         Matcher name = ASKS_FOR_NAME.matcher(screen.cursorLine());
         if (name.find()) {
             return name.group(1);

@@ -2,6 +2,9 @@ package dev.quorate.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import dev.quorate.testing.terminal.TerminalDriver;
+import dev.quorate.testing.terminal.Screen;
 import dev.quorate.feature.practice.sandbox.SandboxProcesses;
 import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.SandboxTurn;
@@ -48,6 +51,42 @@ class SandboxProceduresE2E {
         SandboxProcesses.endAllBelow(home);
     }
 
+    /** The built program stands in for the first command, the installation, which {@code PackagesE2E} tests. */
+    @Test
+    void readmeWorksFromTopToBottom() throws Exception {
+        ManualPage readme = ManualPage.of(Path.of("README.md"));
+        List<String> inShell = readme.blocks("sh").flatMap(String::lines).toList();
+        List<String> inConsole = readme.indentedLines().toList();
+        assertThat(inShell.getFirst()).startsWith("scripts/install ");
+        ProcedureReplay replay = ProcedureReplay.onThisMachine("../../README.md", home);
+
+        try (TerminalDriver console = replay.open("set -e\n" + String.join("\n", inShell.subList(1, inShell.size())))) {
+            console.await("›");
+            for (String command : inConsole.subList(0, inConsole.size() - 1)) {
+                String output = typeAndConfirm(console, command);
+                if (command.startsWith("recover ")) {
+                    assertThat(output).contains("do: cluster up");
+                } else {
+                    assertThat(output).as(command).doesNotContain("Error: ");
+                }
+            }
+
+            assertThat(console.enter(inConsole.getLast()).awaitExit()).isZero();
+            assertThat(console.transcript()).contains("3 of 3 voting members are healthy");
+        }
+        assertThat(home.resolve(".quorate/clusters/sandbox/members")).doesNotExist();
+    }
+
+    @Test
+    void gettingStarted() throws Exception {
+        ProcedureReplay replay = ProcedureReplay.onThisMachine("../getting-started.md", home);
+        replay.runUntil("quorate recover");
+        Waits.await("etcd1 has lost its leader")
+                .until(() -> replay.run("quorate @etcd1 endpoint status").contains("etcdserver: no leader"));
+
+        replay.runRestAndCompare();
+    }
+
     @Test
     void quorumLostForGood() throws Exception {
         ProcedureReplay replay = ProcedureReplay.onThisMachine("quorum-lost.md", home);
@@ -83,6 +122,24 @@ class SandboxProceduresE2E {
             replay.runRestAndCompare(output -> shifted(output, beforeMistake));
         } finally {
             agent.destroyForcibly().waitFor();
+        }
+    }
+
+    /** Returns the command's output without colours. The editor turns bracketed paste on whenever it reads a command. */
+    private static String typeAndConfirm(TerminalDriver console, String command) throws InterruptedException {
+        int start = console.transcript().length();
+        console.enter(command);
+        while (true) {
+            Screen screen = console.await(
+                    "the end of " + command,
+                    now -> !ProcedureReplay.answer(now).isEmpty()
+                            || (now.cursorLine().contains("›")
+                                    && console.transcript().indexOf("\033[?2004h", start) >= 0));
+            String answer = ProcedureReplay.answer(screen);
+            if (answer.isEmpty()) {
+                return console.transcript().substring(start).replaceAll("\033\\[[\\d;]*m", "");
+            }
+            console.enter(answer).await("the answer", now -> ProcedureReplay.answer(now).isEmpty());
         }
     }
 
