@@ -21,8 +21,8 @@ import java.util.Optional;
 public record FollowCommands(SharedServices shared, SnapshotSaving saving) implements CommandGroup {
 
     private static final Argument<String> PLACE = Argument.required(
-            "place",
-            ValueTypes.TEXT.named("place").completing(CompletionKind.DIRECTORY),
+            "destination",
+            ValueTypes.TEXT.named("destination").completing(CompletionKind.DIRECTORY),
             "DIRECTORY or rclone:REMOTE:PATH");
     private static final Flag<Duration> EVERY = Flag.value(
             "every",
