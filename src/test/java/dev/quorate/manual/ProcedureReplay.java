@@ -161,7 +161,10 @@ public final class ProcedureReplay {
 
     /** Starts a shell command on a terminal that the caller drives. */
     TerminalDriver open(String command) throws IOException {
-        return shell.apply(command).size(COLUMNS, 150).patience(Duration.ofMinutes(2)).start();
+        return shell.apply(command)
+                .size(COLUMNS, 150)
+                .patience(Duration.ofMinutes(2))
+                .start();
     }
 
     /** What confirms the question at the cursor; empty if there is no question. */

@@ -2,14 +2,13 @@ package dev.quorate.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import dev.quorate.testing.terminal.TerminalDriver;
-import dev.quorate.testing.terminal.Screen;
 import dev.quorate.feature.practice.sandbox.SandboxProcesses;
 import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.SandboxTurn;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.terminal.Screen;
+import dev.quorate.testing.terminal.TerminalDriver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,7 +139,8 @@ class SandboxProceduresE2E {
             if (answer.isEmpty()) {
                 return console.transcript().substring(start).replaceAll("\033\\[[\\d;]*m", "");
             }
-            console.enter(answer).await("the answer", now -> ProcedureReplay.answer(now).isEmpty());
+            console.enter(answer)
+                    .await("the answer", now -> ProcedureReplay.answer(now).isEmpty());
         }
     }
 
