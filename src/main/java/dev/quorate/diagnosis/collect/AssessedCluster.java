@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import java.util.Optional;
 
@@ -12,7 +13,7 @@ import java.util.Optional;
  * The cluster to assess.
  *
  * @param name of the cluster, or its first endpoint
- * @param scope see {@link ClusterEvidence#scope}
+ * @param scope see {@link EvidenceSubject#scope}
  * @param known its cluster file, or what was found on its hosts; empty if only endpoints are known
  * @param client empty if this machine has nothing to connect with
  * @param obstacle why there is no client
@@ -31,5 +32,13 @@ public record AssessedCluster(
     /** Its state directory; empty if it has no cluster file. */
     Optional<ClusterDirectory> home() {
         return unknown.isPresent() ? Optional.empty() : known.map(KnownCluster::home);
+    }
+
+    EvidenceSubject subject() {
+        EvidenceSubject.Known extent = known.map(cluster -> unknown.isEmpty() && cluster.isNew()
+                        ? EvidenceSubject.Known.CLUSTER_FILE
+                        : EvidenceSubject.Known.HOSTS)
+                .orElse(EvidenceSubject.Known.ENDPOINTS);
+        return new EvidenceSubject(name, scope, extent, unknown);
     }
 }

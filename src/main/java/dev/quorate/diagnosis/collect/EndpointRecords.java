@@ -40,7 +40,8 @@ public record EndpointRecords(
     }
 
     private Optional<RestorableSnapshot> newest(ClusterEvidence evidence) {
-        return evidence.unknown()
+        return evidence.subject()
+                .unknown()
                 .flatMap(unknown -> snapshots.apply(unknown.name()))
                 .filter(last -> last.point().isEmpty())
                 .map(last -> snapshot(last.file().toString()));

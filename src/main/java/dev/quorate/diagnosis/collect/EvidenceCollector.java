@@ -16,17 +16,18 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.diagnosis.collect.HostAnswers.Answer;
+import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ClusterHistory;
 import dev.quorate.diagnosis.evidence.CollectionMode;
 import dev.quorate.diagnosis.evidence.CombinedData;
 import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.evidence.HostEvidence;
-import dev.quorate.diagnosis.evidence.KubernetesEvidence;
 import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
-import dev.quorate.diagnosis.evidence.PeerNetwork;
+import dev.quorate.diagnosis.evidence.PastData;
+import dev.quorate.diagnosis.evidence.SiteEvidence;
 import dev.quorate.diagnosis.evidence.UnfinishedRecovery;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
 import dev.quorate.format.datadir.DataDirectory;
@@ -73,13 +74,6 @@ public record EvidenceCollector(
     /** To read all files of the log of a member that is down: as a rule five, of 64 MB each. */
     private static final Duration LONGEST = Duration.ofMinutes(5);
 
-    /** What the hosts say about the whole cluster. */
-    private record OnHosts(
-            Optional<UnfinishedRecovery> recovery,
-            ClusterHistory history,
-            KubernetesEvidence kubernetes,
-            PeerNetwork peers) {}
-
     public ClusterEvidence of(AssessedCluster assessed) throws InterruptedException {
         if (assessed.known().isEmpty()) {
             EndpointAnswers endpoints = EndpointAnswers.of(assessed, clock);
@@ -87,11 +81,7 @@ public record EvidenceCollector(
                     assessed,
                     endpoints,
                     unhosted(endpoints),
-                    new OnHosts(
-                            Optional.empty(),
-                            ClusterHistory.NONE,
-                            KubernetesEvidence.NONE,
-                            PeerProbes.fromHere(assessed, endpoints)));
+                    SiteEvidence.withoutHosts(PeerProbes.fromHere(assessed, endpoints)));
         }
         KnownCluster cluster = assessed.known().get();
         try (Hosts open = hosts.open(cluster.spec())) {
@@ -158,12 +148,13 @@ public record EvidenceCollector(
         return best;
     }
 
-    private OnHosts onHosts(AssessedCluster assessed, List<NodeLayout> layouts, List<NodeLayout> answering)
+    private SiteEvidence onHosts(AssessedCluster assessed, List<NodeLayout> layouts, List<NodeLayout> answering)
             throws InterruptedException {
         KnownCluster cluster = assessed.known().orElseThrow();
-        return new OnHosts(
-                recoveries.find(cluster, answering),
+        Optional<UnfinishedRecovery> recovery = recoveries.find(cluster, answering);
+        return new SiteEvidence(
                 ClusterHistory.of(cluster, assessed.unknown().isEmpty(), layouts, answering),
+                recovery,
                 new KubernetesProbe(clock, working).of(cluster.spec(), answering),
                 PeerProbes.between(answering, working));
     }
@@ -271,19 +262,14 @@ public record EvidenceCollector(
     }
 
     private ClusterEvidence evidence(
-            AssessedCluster assessed, EndpointAnswers endpoints, List<MemberEvidence> members, OnHosts found) {
+            AssessedCluster assessed, EndpointAnswers endpoints, List<MemberEvidence> members, SiteEvidence found) {
         ClusterHistory history = found.history();
         Optional<Long> clusterId = clusterId(endpoints, members);
         Optional<RevisionRecord> highest = assessed.known()
                 .filter(_ -> !endpoints.quorum())
                 .flatMap(known -> clusterId.flatMap(new SeenRevision(known.home())::of))
                 .or(() -> endpoints.state().flatMap(state -> highest(assessed, state, endpoints.asked(), history)));
-        return new ClusterEvidence(
-                assessed.name(),
-                assessed.scope(),
-                assessed.known().isPresent(),
-                assessed.unknown().isPresent()
-                        || assessed.known().filter(KnownCluster::isNew).isEmpty(),
+        var client = new ClientEvidence(
                 endpoints.state(),
                 endpoints
                         .together()
@@ -292,19 +278,13 @@ public record EvidenceCollector(
                                 .filter(failure -> failure.refusal().isAboutLogin())),
                 endpoints.silence().or(assessed::obstacle),
                 endpoints.each(),
-                members,
                 assessed.client().isPresent() ? ownExpired(assessed.settings().tls()) : List.of(),
-                clusterId.map(sizes::of).orElse(List.of()),
-                highest,
-                snapshot(assessed, endpoints, members, highest),
-                history,
-                endpoints.serving(),
-                assessed.unknown(),
-                found.recovery(),
-                found.kubernetes(),
-                records(assessed, endpoints),
-                new CollectionMode(true, assessed.settings().timeouts().command()),
-                found.peers());
+                endpoints.serving());
+        var past = new PastData(
+                clusterId.map(sizes::of).orElse(List.of()), highest, snapshot(assessed, endpoints, members, highest));
+        var mode = new CollectionMode(true, assessed.settings().timeouts().command());
+        return new ClusterEvidence(
+                assessed.subject(), client, members, found, past, records(assessed, endpoints), mode);
     }
 
     /** Searching verifies whole snapshots, so it is done only if data may be lost. */

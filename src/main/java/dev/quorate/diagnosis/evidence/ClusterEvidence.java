@@ -10,7 +10,6 @@ import dev.quorate.diagnosis.advice.AdviceTarget;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeResult;
-import dev.quorate.session.health.SizeLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,55 +18,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Everything known about a cluster that may be broken.
- *
- * @param cluster its name, or its first endpoint
- * @param scope what commands need to mean this cluster, with a space before it; empty if they mean it anyway
- * @param hosts whether its hosts are known
- * @param created whether the cluster has ever run, as far as this machine knows
- * @param state what the members say together; empty if no endpoint returned the member list
- * @param refusal why etcd refuses to answer this user, if it does
- * @param silence why the first endpoint does not answer, if none does, or why none can be asked
- * @param expired certificates of this machine that have expired
- * @param seen the revisions that this machine has seen of it, the oldest first
- * @param highest the highest revision that it is known to have had with its present data
- * @param snapshot the newest undamaged one here; searched for only without a quorum, or if the revision has fallen
- * @param serving collected only with a quorum
- * @param unknown empty if it has a cluster file
- * @param recovery read only together with the hosts
- */
+/** Everything known about a cluster that may be broken, grouped by its source. */
 public record ClusterEvidence(
-        String cluster,
-        String scope,
-        boolean hosts,
-        boolean created,
-        Optional<ClusterState> state,
-        Optional<Failure> refusal,
-        Optional<Failure> silence,
-        List<EndpointEvidence> endpoints,
+        EvidenceSubject subject,
+        ClientEvidence client,
         List<MemberEvidence> members,
-        List<ExpiredCertificate> expired,
-        List<SizeLog.Entry> seen,
-        Optional<RevisionRecord> highest,
-        Optional<LastSnapshot> snapshot,
-        ClusterHistory history,
-        ServingEvidence serving,
-        Optional<UnknownCluster> unknown,
-        Optional<UnfinishedRecovery> recovery,
-        KubernetesEvidence kubernetes,
+        SiteEvidence site,
+        PastData past,
         LocalRecords records,
-        CollectionMode inquiry,
-        PeerNetwork peers) {
+        CollectionMode inquiry) {
 
     /** Of these, nothing shows that the member is down. */
     private static final Set<MemberCondition> UNANSWERED =
             Set.of(MemberCondition.SILENT, MemberCondition.HOST_SILENT, MemberCondition.RUNS);
 
     public ClusterEvidence {
-        endpoints = List.copyOf(endpoints);
+
         members = List.copyOf(members);
-        expired = List.copyOf(expired);
     }
 
     /**
@@ -81,58 +48,41 @@ public record ClusterEvidence(
             ServingEvidence serving,
             Optional<RevisionRecord> highest,
             LocalRecords records) {
-        Optional<ClusterState> state = result instanceof ClusterState found ? Optional.of(found) : Optional.empty();
-        List<MemberEvidence> members = state.stream()
+        ClientEvidence client = ClientEvidence.of(result, serving);
+        List<MemberEvidence> members = client.state().stream()
                 .flatMap(found -> found.members().stream())
                 .map(MemberEvidence::withoutHost)
                 .toList();
         return new ClusterEvidence(
-                "",
-                flags,
-                false,
-                true,
-                state,
-                result.refusal(),
-                Optional.empty(),
-                List.of(),
+                new EvidenceSubject("", flags, EvidenceSubject.Known.ENDPOINTS, Optional.empty()),
+                client,
                 members,
-                List.of(),
-                List.of(),
-                highest,
-                Optional.empty(),
-                ClusterHistory.NONE,
-                serving,
-                Optional.empty(),
-                Optional.empty(),
-                KubernetesEvidence.NONE,
+                SiteEvidence.withoutHosts(PeerNetwork.NONE),
+                new PastData(List.of(), highest, Optional.empty()),
                 records,
-                CollectionMode.ENDPOINTS_ONLY,
-                PeerNetwork.NONE);
+                CollectionMode.ENDPOINTS_ONLY);
     }
 
     public ClusterEvidence with(LocalRecords other) {
-        return new ClusterEvidence(
-                cluster,
-                scope,
-                hosts,
-                created,
-                state,
-                refusal,
-                silence,
-                endpoints,
-                members,
-                expired,
-                seen,
-                highest,
-                snapshot,
-                history,
-                serving,
-                unknown,
-                recovery,
-                kubernetes,
-                other,
-                inquiry,
-                peers);
+        return new ClusterEvidence(subject, client, members, site, past, other, inquiry);
+    }
+
+    public String cluster() {
+        return subject.name();
+    }
+
+    /** Whether its hosts are known. */
+    public boolean hosts() {
+        return subject.known() != EvidenceSubject.Known.ENDPOINTS;
+    }
+
+    /** Whether the cluster has ever run, as far as this machine knows. */
+    public boolean created() {
+        return subject.known() != EvidenceSubject.Known.CLUSTER_FILE;
+    }
+
+    public Optional<ClusterState> state() {
+        return client.state();
     }
 
     /** Whether everything within reach was checked, as {@code recover} does. */
@@ -143,11 +93,16 @@ public record ClusterEvidence(
     /** How advised commands refer to this cluster. */
     public AdviceTarget target() {
         if (!examined()) {
-            return AdviceTarget.of(scope);
+            return AdviceTarget.of(subject.scope());
         }
-        String context = unknown.map(UnknownCluster::connection).orElse(scope.isEmpty() ? "" : " --context " + cluster);
+        String context = subject.unknown()
+                .map(UnknownCluster::connection)
+                .orElse(subject.scope().isEmpty() ? "" : " --context " + cluster());
         return new AdviceTarget(
-                scope, context, unknown.map(found -> " " + found.name() + found.reach()), unknown.isEmpty() || !hosts);
+                subject.scope(),
+                context,
+                subject.unknown().map(found -> " " + found.name() + found.reach()),
+                subject.unknown().isEmpty() || !hosts());
     }
 
     /** Advice about the whole cluster. */
@@ -173,18 +128,19 @@ public record ClusterEvidence(
 
     /** Why etcd refuses this user. Empty if too few members run, because no login works without a quorum. */
     public Optional<Failure> loginRefusal() {
-        return tooFewRun() ? Optional.empty() : refusal.or(serving::refusal);
+        return tooFewRun() ? Optional.empty() : client.refusal().or(client.serving()::refusal);
     }
 
     /** From the members that answer, else from their data; empty if it is not clear which data belongs to the cluster. */
     public Optional<Long> clusterId() {
-        return state.map(ClusterState::clusterId).or(this::clusterIdOnDisk);
+        return state().map(ClusterState::clusterId).or(this::clusterIdOnDisk);
     }
 
     /** Whether its data is that of a cluster which a recovery has replaced. */
     private boolean isRetired(MemberEvidence member) {
         return member.data()
-                .flatMap(data -> history.record()
+                .flatMap(data -> site.history()
+                        .record()
                         .filter(record -> record.retires(member.name(), data.clusterId(), data.memberId())))
                 .isPresent();
     }
@@ -215,7 +171,7 @@ public record ClusterEvidence(
         if (isRetired(member)) {
             return MemberCondition.FOREIGN;
         }
-        if (state.filter(ClusterState::writesHang).isPresent()
+        if (state().filter(ClusterState::writesHang).isPresent()
                 && member.data().filter(data -> !data.startable()).isPresent()) {
             return MemberCondition.DAMAGED;
         }
@@ -223,7 +179,8 @@ public record ClusterEvidence(
         if (found.canVote() && found != MemberCondition.SERVES && isReplaced(member)) {
             return MemberCondition.NOT_LISTED;
         }
-        boolean hidden = state.filter(seen -> member.state().filter(seen::hides).isPresent())
+        boolean hidden = state().filter(
+                        seen -> member.state().filter(seen::hides).isPresent())
                 .isPresent();
         return hidden && UNANSWERED.contains(found) ? MemberCondition.UNSEEN : found;
     }
@@ -236,7 +193,7 @@ public record ClusterEvidence(
 
     /** An earlier revision, if the leader has far less now. */
     public Optional<RevisionRecord> fallenFrom() {
-        return highest.filter(earlier -> hasFallen(state, earlier));
+        return past.highest().filter(earlier -> hasFallen(state(), earlier));
     }
 
     /** Whether the leader lacks writes that the cluster had. Other members may not have applied all writes yet. */
@@ -247,7 +204,7 @@ public record ClusterEvidence(
     }
 
     public boolean quorum() {
-        return state.filter(ClusterState::quorum).isPresent();
+        return state().filter(ClusterState::quorum).isPresent();
     }
 
     /** Whether the hosts show that too few members run for a quorum. */
@@ -260,7 +217,7 @@ public record ClusterEvidence(
 
     /** The votes if every member that has its data is started. */
     public Quorum votesAtBest() {
-        int voters = state.map(known -> known.votes().voters()).orElseGet(this::votersOnDisk);
+        int voters = state().map(known -> known.votes().voters()).orElseGet(this::votersOnDisk);
         int able = (int) members(MemberCondition::canVote).stream()
                 .filter(MemberEvidence::votes)
                 .count();
@@ -282,11 +239,11 @@ public record ClusterEvidence(
      */
     public List<ExpiredCertificate> allExpired() {
         return Stream.of(
-                        state.isEmpty() ? expired.stream() : Stream.<ExpiredCertificate>empty(),
+                        state().isEmpty() ? client.expired().stream() : Stream.<ExpiredCertificate>empty(),
                         members.stream()
                                 .flatMap(member -> member.findings().stream())
                                 .flatMap(found -> found.certificates().expired().stream()),
-                        endpoints.stream().flatMap(endpoint -> endpoint.expired().stream()))
+                        client.endpoints().stream().flatMap(endpoint -> endpoint.expired().stream()))
                 .flatMap(each -> each)
                 .distinct()
                 .toList();
@@ -304,7 +261,8 @@ public record ClusterEvidence(
 
     /** The snapshot, if it has writes that {@code data} lacks. */
     public Optional<LastSnapshot> snapshotAfter(DataDirectory data) {
-        return snapshot.filter(
-                last -> last.revision() > data.highestRevision() && last.saved().isAfter(history.since()));
+        return past.snapshot()
+                .filter(last -> last.revision() > data.highestRevision()
+                        && last.saved().isAfter(site.history().since()));
     }
 }

@@ -24,7 +24,7 @@ public record EvidenceObservations(ClusterEvidence evidence) {
         List<Observation> all = new ArrayList<>(hashes());
         if (evidence.hosts()) {
             evidence.members().forEach(member -> all.addAll(host(member)));
-            all.addAll(evidence.peers().observations(evidence.answering()));
+            all.addAll(evidence.site().peers().observations(evidence.answering()));
             evidence.members().forEach(member -> strayFiles(member).ifPresent(all::add));
         } else {
             all.addAll(withoutHost(subject -> Observation.skipped(
@@ -64,7 +64,7 @@ public record EvidenceObservations(ClusterEvidence evidence) {
     }
 
     private List<Observation> hashes() {
-        MemberHashes hashes = evidence.serving().hashes();
+        MemberHashes hashes = evidence.client().serving().hashes();
         List<Observation> all = new ArrayList<>();
         if (!(hashes.verdict() instanceof HashVerdict.NotCompared)) {
             all.add(Observation.of(Subject.DATA_HASHES, "", hashes.verdict() instanceof HashVerdict.Same));
@@ -94,7 +94,7 @@ public record EvidenceObservations(ClusterEvidence evidence) {
                     : Observation.unknown(subject, name, "the host is not responding"));
         }
         HostEvidence host = member.host().get();
-        String unread = evidence.kubernetes().unread().getOrDefault(name, member.trouble());
+        String unread = evidence.site().kubernetes().unread().getOrDefault(name, member.trouble());
         return List.of(
                 host.knowsFree()
                         ? Observation.of(Subject.FREE_SPACE, name, !host.diskFull())
@@ -136,19 +136,21 @@ public record EvidenceObservations(ClusterEvidence evidence) {
             return all;
         }
         state.members().forEach(member -> all.add(diskSpeed(member.name())));
-        all.add(evidence.serving().deletion().coverage());
+        all.add(evidence.client().serving().deletion().coverage());
         return all;
     }
 
     private Observation quota(MemberState member) {
-        return QuotaUse.of(member, member.endpoint().map(evidence.serving().quotas()::get))
+        return QuotaUse.of(
+                        member,
+                        member.endpoint().map(evidence.client().serving().quotas()::get))
                 .map(use -> Observation.of(
                         Subject.QUOTA, member.name(), use.severity().isEmpty()))
                 .orElseGet(() -> Observation.unknown(Subject.QUOTA, member.name(), "no metrics were available"));
     }
 
     private Observation diskSpeed(String member) {
-        Double seconds = evidence.serving().syncs().get(member);
+        Double seconds = evidence.client().serving().syncs().get(member);
         return seconds == null
                 ? Observation.unknown(Subject.DISK_SPEED, member, "no metrics were available")
                 : Observation.of(Subject.DISK_SPEED, member, seconds <= ServingEvidence.SLOW_SYNC);

@@ -81,7 +81,7 @@ public record FailedRepair(AuditEntry run) {
                 evidence.state().map(ClusterState::alarms),
                 evidence.state().map(ClusterState::versions),
                 evidence.allExpired().size(),
-                evidence.recovery().map(UnfinishedRecovery::phase)));
+                evidence.site().recovery().map(UnfinishedRecovery::phase)));
         for (MemberEvidence member : evidence.members()) {
             facts.add(List.of(
                     member.name(),

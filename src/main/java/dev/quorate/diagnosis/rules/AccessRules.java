@@ -63,8 +63,9 @@ final class AccessRules {
     }
 
     private static Advice renew(ClusterEvidence evidence) {
-        Action action =
-                evidence.kubernetes().expired().isEmpty() ? Action.INSTALL_CERTIFICATES : Action.RENEW_WITH_KUBEADM;
+        Action action = evidence.site().kubernetes().expired().isEmpty()
+                ? Action.INSTALL_CERTIFICATES
+                : Action.RENEW_WITH_KUBEADM;
         return evidence.advise(action, anyHostAnswers(evidence) ? new RebuildAdvice(evidence).without() : "");
     }
 

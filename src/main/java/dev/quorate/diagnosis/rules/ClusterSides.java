@@ -85,12 +85,12 @@ record ClusterSides(ClusterEvidence evidence) {
         return side.hasQuorum()
                 && all.stream()
                         .filter(other -> !other.equals(side))
-                        .allMatch(other -> evidence.history().outsiders().containsAll(other.names())
+                        .allMatch(other -> evidence.site().history().outsiders().containsAll(other.names())
                                 || side.revision() - other.revision() > RAISED);
     }
 
     private Stream<Identity> answering() {
-        return evidence.endpoints().stream().flatMap(endpoint -> endpoint.cluster().stream());
+        return evidence.client().endpoints().stream().flatMap(endpoint -> endpoint.cluster().stream());
     }
 
     /** The members that a recovery has excluded, and that answer again. */
@@ -105,10 +105,10 @@ record ClusterSides(ClusterEvidence evidence) {
 
     /** If the recovery has kept the cluster's ID, an old member is one that still lists its old ID. */
     private boolean isOld(Identity member) {
-        if (evidence.history().record().isEmpty()) {
+        if (evidence.site().history().record().isEmpty()) {
             return false;
         }
-        ClusterRecord record = evidence.history().record().get();
+        ClusterRecord record = evidence.site().history().record().get();
         long id = record.leftOut().stream()
                 .filter(old ->
                         old.name().equals(member.member()) && member.members().contains(old.memberId()))

@@ -36,7 +36,7 @@ final class DataRules {
      * data looks like the broken one.
      */
     static Optional<Verdict> olderData(ClusterEvidence evidence, ClusterState state) {
-        RevisionGap gap = evidence.serving().hashes().gap();
+        RevisionGap gap = evidence.client().serving().hashes().gap();
         Optional<Long> served =
                 gap.affectsHalf() ? Optional.of(Collections.max(gap.behind().values())) : state.leaderRevision();
         if (served.isEmpty()) {
@@ -65,7 +65,7 @@ final class DataRules {
     private static Optional<Long> revisionOf(ClusterEvidence evidence, MemberEvidence member, long majority) {
         MemberCondition condition = evidence.conditionOf(member);
         if (condition == MemberCondition.SERVES) {
-            return evidence.serving().hashes().gap().affectsHalf()
+            return evidence.client().serving().hashes().gap().affectsHalf()
                     ? member.state()
                             .flatMap(MemberState::status)
                             .map(status -> status.header().revision())
@@ -100,7 +100,10 @@ final class DataRules {
     }
 
     private static boolean hasSnapshotAbove(ClusterEvidence evidence, long revision) {
-        return evidence.snapshot().filter(last -> last.revision() > revision).isPresent();
+        return evidence.past()
+                .snapshot()
+                .filter(last -> last.revision() > revision)
+                .isPresent();
     }
 
     private static Optional<Verdict> gone(ClusterEvidence evidence, long revision, RevisionRecord earlier) {
@@ -121,7 +124,7 @@ final class DataRules {
 
     /** The hashes count more than the alarm: a corrupt leader raises it for the members that differ from itself. */
     static Optional<Verdict> corrupt(ClusterEvidence evidence, ClusterState state) {
-        MemberHashes hashes = evidence.serving().hashes();
+        MemberHashes hashes = evidence.client().serving().hashes();
         var members = new MemberAdvice(evidence);
         Cause cause;
         List<Advice> advice;
@@ -164,7 +167,7 @@ final class DataRules {
             return Advice.inOrder(
                     List.of(new MemberAdvice(evidence).start(stopped.getFirst()), evidence.advise(Action.DIAGNOSE)));
         }
-        MemberHashes hashes = evidence.serving().hashes();
+        MemberHashes hashes = evidence.client().serving().hashes();
         boolean same = hashes.verdict() instanceof HashVerdict.Same
                 && hashes.hashes().size() == state.members().size();
         return List.of(evidence.advise(same ? Action.DISARM_ALARM : Action.COMPARE_HASHES));

@@ -23,7 +23,7 @@ final class KubernetesNodeRules {
 
     /** Whether {@code member} is a static pod whose node is unreachable or has been reinstalled while the others have a quorum. */
     static boolean needsJoin(ClusterEvidence evidence, MemberEvidence member) {
-        return evidence.kubernetes().pods().isPresent()
+        return evidence.site().kubernetes().pods().isPresent()
                 && (evidence.conditionOf(member) == MemberCondition.HOST_SILENT
                         || (evidence.quorum() && isBlank(member)));
     }
@@ -62,7 +62,7 @@ final class KubernetesNodeRules {
         if (joined.isEmpty()) {
             return Optional.empty();
         }
-        ClusterSpec cluster = evidence.kubernetes().pods().orElseThrow();
+        ClusterSpec cluster = evidence.site().kubernetes().pods().orElseThrow();
         List<Cause> causes = joined.stream()
                 .map(name -> Cause.fact(
                         Cause.Kind.CONFIGURATION_DIFFERS,
@@ -87,8 +87,8 @@ final class KubernetesNodeRules {
 
     /** The members that serve, but whose name or address is not in the cluster file. */
     private static List<String> joined(ClusterEvidence evidence) {
-        Optional<ClusterSpec> cluster = evidence.kubernetes().pods();
-        if (cluster.isEmpty() || evidence.unknown().isPresent()) {
+        Optional<ClusterSpec> cluster = evidence.site().kubernetes().pods();
+        if (cluster.isEmpty() || evidence.subject().unknown().isPresent()) {
             return List.of();
         }
         return evidence.members(MemberCondition.SERVES::equals).stream()

@@ -33,7 +33,7 @@ final class KubernetesRules {
     private KubernetesRules() {}
 
     static Optional<Verdict> certificatesExpired(ClusterEvidence evidence, Diagnosis soFar) {
-        List<ExpiredCertificate> expired = evidence.kubernetes().expired();
+        List<ExpiredCertificate> expired = evidence.site().kubernetes().expired();
         if (expired.isEmpty()) {
             return Optional.empty();
         }
@@ -48,11 +48,12 @@ final class KubernetesRules {
     static Optional<Verdict> kubeletsExpired(ClusterEvidence evidence, Diagnosis soFar) {
         List<Cause> causes = new ArrayList<>();
         List<Advice> advice = new ArrayList<>();
-        evidence.kubernetes().kubelets().forEach((name, kubelet) -> {
+        evidence.site().kubernetes().kubelets().forEach((name, kubelet) -> {
             causes.add(Cause.fact(Cause.Kind.CERTIFICATE_EXPIRED, name, kubelet.problem()));
             advice.add(evidence.advise(Action.RENEW_KUBELET_CERTIFICATE, List.of(name), kubelet.remedy()));
         });
-        boolean running = evidence.kubernetes().kubelets().values().stream().allMatch(ExpiredKubelet::running);
+        boolean running =
+                evidence.site().kubernetes().kubelets().values().stream().allMatch(ExpiredKubelet::running);
         return causes.isEmpty()
                 ? Optional.empty()
                 : Verdict.of(ClusterCondition.CERTIFICATES_EXPIRED, causes, Advice.inOrder(advice))
@@ -60,7 +61,7 @@ final class KubernetesRules {
     }
 
     static Optional<Verdict> apiServersStopped(ClusterEvidence evidence, Diagnosis soFar) {
-        List<String> stopped = evidence.kubernetes().stopped();
+        List<String> stopped = evidence.site().kubernetes().stopped();
         if (stopped.isEmpty()) {
             return Optional.empty();
         }

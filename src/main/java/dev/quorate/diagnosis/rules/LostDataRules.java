@@ -42,7 +42,8 @@ final class LostDataRules {
                 .mapToLong(DataDirectory::highestRevision)
                 .max()
                 .orElse(0);
-        Optional<RevisionRecord> seen = evidence.highest().filter(record -> record.exact() && record.isLostAt(most));
+        Optional<RevisionRecord> seen =
+                evidence.past().highest().filter(record -> record.exact() && record.isLostAt(most));
         if (seen.isEmpty() || evidence.survivor().isEmpty()) {
             return Optional.empty();
         }
@@ -155,10 +156,10 @@ final class LostDataRules {
 
     /** What the members that are gone are known to have had on top of {@code data}. */
     private static String knownLoss(ClusterEvidence evidence, DataDirectory data) {
-        if (evidence.seen().isEmpty() || evidence.seen().getLast().revision() <= data.highestRevision()) {
+        if (evidence.past().seen().isEmpty() || evidence.past().seen().getLast().revision() <= data.highestRevision()) {
             return "";
         }
-        SizeLog.Entry last = evidence.seen().getLast();
+        SizeLog.Entry last = evidence.past().seen().getLast();
         return "; at least %d later writes are lost, because the cluster had reached revision %d at %s"
                 .formatted(last.revision() - data.highestRevision(), last.revision(), AdviceText.time(last.time()));
     }
@@ -182,8 +183,9 @@ final class LostDataRules {
         String hosts = rebuild.silent().stream()
                 .map(name -> " --host " + name + "=ADDRESS")
                 .collect(Collectors.joining());
-        Optional<LastSnapshot> snapshot = evidence.snapshot();
-        Advice restore = evidence.kubernetes()
+        Optional<LastSnapshot> snapshot = evidence.past().snapshot();
+        Advice restore = evidence.site()
+                .kubernetes()
                 .pods()
                 .map(cluster -> evidence.advise(Action.REBUILD_NODES, KubeadmJob.adoptAgain(cluster)))
                 .orElseGet(() -> evidence.advise(

@@ -114,7 +114,7 @@ record ManualRestore(ClusterEvidence evidence) {
 
     /** What {@code recover force-new-cluster --from} would do. */
     List<Advice> insteadOf(Advice force) {
-        for (EndpointEvidence at : evidence.endpoints()) {
+        for (EndpointEvidence at : evidence.client().endpoints()) {
             Optional<Identity> holder =
                     at.cluster().filter(found -> force.members().contains(found.member()) && !found.learner());
             if (holder.isPresent()) {
@@ -141,7 +141,8 @@ record ManualRestore(ClusterEvidence evidence) {
         Optional<EtcdVersion> version = evidence.state()
                 .flatMap(state -> state.versions().keySet().stream().findFirst());
         var restore = new Restore("survivor-" + id + ".db", token(id), version, false);
-        String tls = evidence.unknown().map(UnknownCluster::certificates).orElse("");
+        String tls =
+                evidence.subject().unknown().map(UnknownCluster::certificates).orElse("");
         List<Advice> steps = new ArrayList<>(List.of(
                 evidence.advise(
                         Action.SAVE_FROM_MEMBER, List.of(name), restore.file(), Quoting.of(endpoint.text()), tls),

@@ -65,7 +65,8 @@ record MemberAdvice(ClusterEvidence evidence) {
 
     /** For a cluster whose hosts were not checked. */
     Advice checkHosts() {
-        return evidence.unknown()
+        return evidence.subject()
+                .unknown()
                 .map(unknown -> evidence.advise(Action.DIAGNOSE_OVER_SSH, unknown.reach()))
                 .orElseGet(() -> evidence.advise(Action.DIAGNOSE));
     }
@@ -156,7 +157,10 @@ record MemberAdvice(ClusterEvidence evidence) {
             case REPLACE_MEMBER -> replace;
             case REBUILD_MEMBER -> rebuild(member);
             case OTHER ->
-                evidence.advise(Action.FOLLOW_LOG_REMEDY, List.of(member), line.remedyFor(member + evidence.scope()));
+                evidence.advise(
+                        Action.FOLLOW_LOG_REMEDY,
+                        List.of(member),
+                        line.remedyFor(member + evidence.subject().scope()));
         };
     }
 

@@ -24,7 +24,7 @@ final class MemberCauses {
             return List.of();
         }
         List<Cause> causes = new ArrayList<>();
-        evidence.silence().ifPresent(failure -> causes.add(Cause.fact(Kind.NO_ANSWER, failure.what())));
+        evidence.client().silence().ifPresent(failure -> causes.add(Cause.fact(Kind.NO_ANSWER, failure.what())));
         evidence.members().forEach(member -> causes.addAll(of(member)));
         return causes;
     }

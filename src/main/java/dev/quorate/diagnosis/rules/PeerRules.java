@@ -22,7 +22,7 @@ final class PeerRules {
     private PeerRules() {}
 
     static Optional<Verdict> unresolvedNames(ClusterEvidence evidence, Diagnosis soFar) {
-        List<PeerLink> links = only(evidence.peers().unresolved(), PeerLink::fromMember);
+        List<PeerLink> links = only(evidence.site().peers().unresolved(), PeerLink::fromMember);
         List<String> hosts = distinct(links, PeerLink::from);
         List<Cause> causes = new ArrayList<>();
         for (String host : hosts) {
@@ -41,7 +41,7 @@ final class PeerRules {
     }
 
     static Optional<Verdict> blockedPorts(ClusterEvidence evidence, Diagnosis soFar) {
-        List<PeerLink> links = only(evidence.peers().blocked(evidence.answering()), PeerLink::fromMember);
+        List<PeerLink> links = only(evidence.site().peers().blocked(evidence.answering()), PeerLink::fromMember);
         List<String> targets = distinct(links, PeerLink::to);
         List<Cause> causes = new ArrayList<>();
         for (String target : targets) {
@@ -64,13 +64,13 @@ final class PeerRules {
      * network has been repaired, and its log does not say why.
      */
     static Optional<Verdict> stalledConnections(ClusterEvidence evidence, Diagnosis soFar) {
-        List<PeerLink> links = only(evidence.peers().links(), link -> link.result() == PeerLink.Result.STALLED);
+        List<PeerLink> links = only(evidence.site().peers().links(), link -> link.result() == PeerLink.Result.STALLED);
         boolean unexplained = soFar.advice().stream()
                 .limit(1)
                 .anyMatch(step -> step.action().seeksCause() || step.action() == Action.REPAIR_NETWORK);
         if (links.isEmpty()
                 || !unexplained
-                || !evidence.peers().blocked(evidence.answering()).isEmpty()) {
+                || !evidence.site().peers().blocked(evidence.answering()).isEmpty()) {
             return Optional.empty();
         }
         List<String> hosts = distinct(links, PeerLink::from);
@@ -88,13 +88,13 @@ final class PeerRules {
     /** This machine may have other name servers and other firewall rules than the members, so these are guesses. */
     static Optional<Verdict> seenFromHere(ClusterEvidence evidence, Diagnosis soFar) {
         List<Cause> guesses = new ArrayList<>();
-        for (PeerLink link : only(evidence.peers().unresolved(), each -> !each.fromMember())) {
+        for (PeerLink link : only(evidence.site().peers().unresolved(), each -> !each.fromMember())) {
             String text =
                     "%s: its peer name %s does not resolve on this machine; check whether it resolves on the members' hosts"
                             .formatted(link.to(), link.url().host());
             guesses.add(new Cause(Cause.Kind.NAME_UNRESOLVED, link.to(), false, text));
         }
-        for (PeerLink link : only(evidence.peers().blocked(evidence.answering()), each -> !each.fromMember())) {
+        for (PeerLink link : only(evidence.site().peers().blocked(evidence.answering()), each -> !each.fromMember())) {
             String text = "%s: this machine cannot connect to its peer URL %s; check whether the other members can"
                     .formatted(link.to(), link.url());
             guesses.add(new Cause(Cause.Kind.PEER_UNREACHABLE, link.to(), false, text));

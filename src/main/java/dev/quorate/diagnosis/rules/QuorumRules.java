@@ -75,7 +75,7 @@ final class QuorumRules {
 
     /** A member's address is changed through a quorum, which the members that kept theirs must have. */
     static Optional<Verdict> moved(ClusterEvidence evidence) {
-        Set<String> moved = evidence.history().moved();
+        Set<String> moved = evidence.site().history().moved();
         long staying = evidence.members(MemberCondition::canVote).stream()
                 .filter(member -> member.votes() && !moved.contains(member.name()))
                 .count();

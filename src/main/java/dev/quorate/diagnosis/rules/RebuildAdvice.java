@@ -46,7 +46,8 @@ record RebuildAdvice(ClusterEvidence evidence) {
     }
 
     Optional<Advice> restore() {
-        return evidence.snapshot()
+        return evidence.past()
+                .snapshot()
                 .map(snapshot ->
                         ifHostsGone(evidence.advise(Action.RESTORE, word(snapshot), without(), skipped(snapshot))
                                 .losing(losing(snapshot))));
@@ -78,7 +79,8 @@ record RebuildAdvice(ClusterEvidence evidence) {
 
     /** Advice to copy the newest scheduled snapshot, unless this machine has one that is about as new. */
     Optional<Advice> fetchScheduled(boolean asAlternative) {
-        Instant covered = evidence.snapshot()
+        Instant covered = evidence.past()
+                .snapshot()
                 .map(last -> last.saved().plus(SAME_SNAPSHOT))
                 .orElse(Instant.MIN);
         return evidence.members().stream()
@@ -103,14 +105,14 @@ record RebuildAdvice(ClusterEvidence evidence) {
      * before that time is kept.
      */
     Loss losing(Loss.Kind kind, DataDirectory data) {
-        Stream<Instant> seen = evidence.seen().stream()
+        Stream<Instant> seen = evidence.past().seen().stream()
                 .filter(entry -> entry.revision() <= data.revision())
                 .map(SizeLog.Entry::time);
-        Stream<Instant> saved = evidence.snapshot().stream()
+        Stream<Instant> saved = evidence.past().snapshot().stream()
                 .filter(snapshot -> snapshot.revision() <= data.revision())
                 .map(LastSnapshot::saved);
         Optional<Instant> since = Stream.concat(seen, saved)
-                .filter(time -> time.isAfter(evidence.history().since()))
+                .filter(time -> time.isAfter(evidence.site().history().since()))
                 .max(Comparator.naturalOrder());
         return new Loss(kind, data.revision(), since);
     }
@@ -123,7 +125,7 @@ record RebuildAdvice(ClusterEvidence evidence) {
     String word(LastSnapshot snapshot) {
         Path file = snapshot.file();
         return snapshot.point()
-                .orElse(Quoting.of(String.valueOf(evidence.scope().isEmpty() ? file.getFileName() : file)));
+                .orElse(Quoting.of(String.valueOf(evidence.subject().scope().isEmpty() ? file.getFileName() : file)));
     }
 
     /** The members whose hosts do not answer. */

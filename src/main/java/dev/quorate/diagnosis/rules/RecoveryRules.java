@@ -41,7 +41,7 @@ record RecoveryRules(ClusterEvidence evidence, Diagnosis soFar, UnfinishedRecove
             ClusterCondition.CERTIFICATES_EXPIRED);
 
     static Optional<Verdict> unfinished(ClusterEvidence evidence, Diagnosis soFar) {
-        return evidence.recovery().map(recovery -> new RecoveryRules(evidence, soFar, recovery).judge());
+        return evidence.site().recovery().map(recovery -> new RecoveryRules(evidence, soFar, recovery).judge());
     }
 
     private Verdict judge() {

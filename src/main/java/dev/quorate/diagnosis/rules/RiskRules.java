@@ -28,7 +28,8 @@ final class RiskRules {
     static Optional<Verdict> quota(ClusterEvidence evidence, Diagnosis soFar) {
         Optional<QuotaUse> fullest = evidence.state()
                 .filter(ClusterState::quorum)
-                .flatMap(state -> QuotaUse.fullest(state, evidence.serving().quotas()));
+                .flatMap(state ->
+                        QuotaUse.fullest(state, evidence.client().serving().quotas()));
         return fullest.flatMap(use -> use.severity()
                 .flatMap(severity -> Verdict.of(
                                 severity == Severity.BLOCKER ? ClusterCondition.ALMOST_FULL : ClusterCondition.HEALTHY,
@@ -71,7 +72,7 @@ final class RiskRules {
                 .map(Observation::member)
                 .distinct()
                 .toList();
-        Set<UncomparedMember.Reason> reasons = evidence.serving().hashes().uncompared().stream()
+        Set<UncomparedMember.Reason> reasons = evidence.client().serving().hashes().uncompared().stream()
                 .map(UncomparedMember::reason)
                 .collect(Collectors.toSet());
         if (!hosts.isEmpty()) {

@@ -161,7 +161,7 @@ final class ServingRules {
     }
 
     static Optional<Verdict> slowLeader(ClusterEvidence evidence, ClusterState state) {
-        Map<String, Double> syncs = evidence.serving().syncs();
+        Map<String, Double> syncs = evidence.client().serving().syncs();
         String leader = state.leader().map(MemberState::name).orElse("");
         double slow = syncs.getOrDefault(leader, 0.0);
         if (slow <= ServingEvidence.SLOW_SYNC) {
@@ -187,11 +187,11 @@ final class ServingRules {
 
     /** Always matches, and reports what is worth knowing about a healthy cluster. */
     static Optional<Verdict> healthy(ClusterEvidence evidence, ClusterState state) {
-        Optional<MassDeletion> deletion = evidence.serving().deletion().found();
+        Optional<MassDeletion> deletion = evidence.client().serving().deletion().found();
         List<Cause> causes = new ArrayList<>();
         deletion.ifPresent(found -> causes.add(Cause.fact(Cause.Kind.MASS_DELETION, found.text())));
         for (String member : new EvidenceObservations(evidence).failing(Observation.Subject.DISK_SPEED)) {
-            long milliseconds = Math.round(evidence.serving().syncs().getOrDefault(member, 0.0) * 1000);
+            long milliseconds = Math.round(evidence.client().serving().syncs().getOrDefault(member, 0.0) * 1000);
             causes.add(new Cause(
                     Cause.Kind.SLOW_DISK,
                     member,

@@ -85,7 +85,7 @@ final class SplitRules {
      */
     static Optional<Verdict> startedAlone(ClusterEvidence evidence) {
         List<MemberEvidence> joined = evidence.members().stream()
-                .filter(member -> !evidence.history().outsiders().contains(member.name()))
+                .filter(member -> !evidence.site().history().outsiders().contains(member.name()))
                 .toList();
         List<MemberEvidence> alone =
                 joined.stream().filter(member -> member.custody().alone()).toList();
@@ -150,7 +150,7 @@ final class SplitRules {
         if (old.members().isEmpty()) {
             return Optional.empty();
         }
-        ClusterRecord record = evidence.history().record().orElseThrow();
+        ClusterRecord record = evidence.site().history().record().orElseThrow();
         String recovered = "recovered at %s: cluster %x: %s"
                 .formatted(
                         AdviceText.time(record.since()),
@@ -194,7 +194,8 @@ final class SplitRules {
         long kept = sides.getFirst().revision();
         if (RevisionRecord.isFarLess(kept, fullest.revision())) {
             Advice fromFullest = new RebuildAdvice(evidence).continueFrom(fullest.member());
-            boolean fallen = evidence.highest()
+            boolean fallen = evidence.past()
+                    .highest()
                     .filter(earlier -> RevisionRecord.isFarLess(kept, earlier.revision()))
                     .isPresent();
             if (fallen) {
@@ -207,7 +208,7 @@ final class SplitRules {
 
     /** Writes that clients sent to the wrong side are easier to compare and copy from a snapshot than from a data directory. */
     private static String saveFirst(ClusterEvidence evidence, Side side) {
-        EndpointEvidence at = evidence.endpoints().stream()
+        EndpointEvidence at = evidence.client().endpoints().stream()
                 .filter(endpoint -> endpoint.cluster().equals(Optional.of(side.fullest())))
                 .findFirst()
                 .orElseThrow();
@@ -217,7 +218,7 @@ final class SplitRules {
                                 String.join(", ", side.names()),
                                 side.fullest().clusterId(),
                                 at.endpoint().text())
-                + (evidence.unknown().isPresent() ? "" : " --context " + evidence.cluster());
+                + (evidence.subject().unknown().isPresent() ? "" : " --context " + evidence.cluster());
     }
 
     /** An endpoint answers for another cluster, but it is not known which side should be kept. */

@@ -16,11 +16,13 @@ import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ClusterHistory;
 import dev.quorate.diagnosis.evidence.CollectionMode;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.diagnosis.evidence.EndpointEvidence.Identity;
+import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.evidence.HostEvidence;
@@ -29,9 +31,11 @@ import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.MassDeletion;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.evidence.PastData;
 import dev.quorate.diagnosis.evidence.PeerLink;
 import dev.quorate.diagnosis.evidence.PeerNetwork;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.diagnosis.evidence.SiteEvidence;
 import dev.quorate.diagnosis.evidence.StrayFiles;
 import dev.quorate.diagnosis.evidence.UnfinishedRecovery;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
@@ -74,8 +78,7 @@ public final class BrokenCluster {
     private ClusterHistory history = ClusterHistory.NONE;
     private Optional<Boolean> decides = Optional.empty();
     private PeerNetwork peers = PeerNetwork.NONE;
-    private boolean hosts = true;
-    private boolean created = true;
+    private EvidenceSubject.Known known = EvidenceSubject.Known.HOSTS;
 
     /** A healthy member, with what its status says is wrong. */
     public BrokenCluster serving(String... errors) {
@@ -299,7 +302,7 @@ public final class BrokenCluster {
 
     /** This machine has no record that its members have ever joined. */
     BrokenCluster withoutRecord() {
-        created = false;
+        known = EvidenceSubject.Known.CLUSTER_FILE;
         return this;
     }
 
@@ -330,7 +333,7 @@ public final class BrokenCluster {
 
     /** Nothing is known of its hosts. */
     BrokenCluster withoutFile() {
-        hosts = false;
+        known = EvidenceSubject.Known.ENDPOINTS;
         return this;
     }
 
@@ -342,27 +345,19 @@ public final class BrokenCluster {
                         ? Optional.of(new ClusterState(CLUSTER, states, decides))
                         : Optional.empty();
         return new ClusterEvidence(
-                "prod",
-                " prod",
-                hosts,
-                created,
-                state,
-                refusal,
-                Optional.empty(),
-                endpoints,
+                new EvidenceSubject(
+                        "prod",
+                        " prod",
+                        known,
+                        known == EvidenceSubject.Known.ENDPOINTS
+                                ? Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", ""))
+                                : Optional.empty()),
+                new ClientEvidence(state, refusal, Optional.empty(), endpoints, expired, serving),
                 members,
-                expired,
-                seen,
-                highest,
-                snapshot,
-                history,
-                serving,
-                hosts ? Optional.empty() : Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", "")),
-                recovery,
-                kubernetes,
+                new SiteEvidence(history, recovery, kubernetes, peers),
+                new PastData(seen, highest, snapshot),
                 LocalRecords.NONE,
-                new CollectionMode(true, waited),
-                peers);
+                new CollectionMode(true, waited));
     }
 
     public Assessment assessment() {

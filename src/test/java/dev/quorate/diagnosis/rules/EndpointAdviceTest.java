@@ -9,15 +9,17 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.cluster.records.Replacement;
 import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
-import dev.quorate.diagnosis.evidence.ClusterHistory;
 import dev.quorate.diagnosis.evidence.CollectionMode;
-import dev.quorate.diagnosis.evidence.KubernetesEvidence;
+import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.PastData;
 import dev.quorate.diagnosis.evidence.PeerNetwork;
 import dev.quorate.diagnosis.evidence.RestorableSnapshot;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.diagnosis.evidence.SiteEvidence;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.feature.rescue.recover.AdviceLines;
@@ -140,26 +142,16 @@ class EndpointAdviceTest {
 
     private static ClusterEvidence evidence(ClusterState state) {
         return new ClusterEvidence(
-                "shop",
-                "",
-                false,
-                true,
-                Optional.of(state),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
+                new EvidenceSubject(
+                        "shop",
+                        "",
+                        EvidenceSubject.Known.ENDPOINTS,
+                        Optional.of(new UnknownCluster("shop", List.of("10.0.0.1"), "", ""))),
+                ClientEvidence.of(state, ServingEvidence.NONE),
                 state.members().stream().map(MemberEvidence::withoutHost).toList(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                ClusterHistory.NONE,
-                ServingEvidence.NONE,
-                Optional.of(new UnknownCluster("shop", List.of("10.0.0.1"), "", "")),
-                Optional.empty(),
-                KubernetesEvidence.NONE,
+                SiteEvidence.withoutHosts(PeerNetwork.NONE),
+                new PastData(List.of(), Optional.empty(), Optional.empty()),
                 LocalRecords.NONE,
-                new CollectionMode(true, Duration.ofSeconds(5)),
-                PeerNetwork.NONE);
+                new CollectionMode(true, Duration.ofSeconds(5)));
     }
 }

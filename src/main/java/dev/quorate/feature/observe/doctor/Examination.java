@@ -59,7 +59,7 @@ record Examination(
         Map<Endpoint, Readiness> readiness = answers.of(endpoint -> client.readiness(endpoint, timeouts.dial()));
         Optional<Boolean> authentication = state.quorum() ? authentication(client) : Optional.empty();
         DataReadings ofData =
-                data.read(client, state, diagnosed.evidence().serving().hashes());
+                data.read(client, state, diagnosed.evidence().client().serving().hashes());
         HostReadings ofHosts = withHosts ? hosts.read(diagnosed.evidence()) : HostReadings.NONE;
         sleeper.sleep(period.minus(since(start)));
         Map<Endpoint, Metrics> after = answers.of(endpoint -> Metrics.parse(client.metrics(endpoint)));

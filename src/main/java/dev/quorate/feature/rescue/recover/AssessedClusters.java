@@ -170,7 +170,7 @@ final class AssessedClusters {
                 .isPresent();
     }
 
-    /** See {@link ClusterEvidence#scope}. */
+    /** See {@link EvidenceSubject#scope}. */
     private String scope(KnownCluster cluster) {
         Path file = cluster.document().file();
         if (!file.toAbsolutePath().equals(cluster.home().file().toAbsolutePath())) {

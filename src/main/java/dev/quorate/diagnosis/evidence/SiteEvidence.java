@@ -1,0 +1,16 @@
+package dev.quorate.diagnosis.evidence;
+
+import java.util.Optional;
+
+/** What the hosts say about the whole cluster. */
+public record SiteEvidence(
+        ClusterHistory history,
+        Optional<UnfinishedRecovery> recovery,
+        KubernetesEvidence kubernetes,
+        PeerNetwork peers) {
+
+    /** For a cluster whose hosts were not asked. */
+    public static SiteEvidence withoutHosts(PeerNetwork peers) {
+        return new SiteEvidence(ClusterHistory.NONE, Optional.empty(), KubernetesEvidence.NONE, peers);
+    }
+}
