@@ -56,7 +56,7 @@ final class AccessRules {
             return Verdict.of(condition, causes, steps);
         }
         if (!evidence.quorum() && !evidence.votesAtBest().present()) {
-            return Verdict.of(condition, causes, steps).map(verdict -> verdict.placed(Verdict.Placement.BEFORE_QUORUM));
+            return Verdict.of(condition, causes, steps, Verdict.Placement.BEFORE_QUORUM);
         }
         steps.addAll(new MemberAdvice(evidence).steps(evidence.members(MemberCondition::needsData)));
         return Verdict.of(condition, causes, Advice.inOrder(steps));

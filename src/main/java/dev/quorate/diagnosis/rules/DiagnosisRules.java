@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.rules;
 
+import static dev.quorate.diagnosis.rules.Rule.also;
 import static dev.quorate.diagnosis.rules.Rule.always;
 import static dev.quorate.diagnosis.rules.Rule.then;
 import static dev.quorate.diagnosis.rules.Rule.withQuorum;
@@ -17,7 +18,8 @@ import java.util.Optional;
  * The table of rules. To add a condition, add a constant to {@link ClusterCondition} and a rule to this table.
  *
  * <p>The first rule that matches names the condition and gives the advice. Later matches are findings too, and can raise the
- * severity. The rules that begin with {@code then} add to the diagnosis, whatever its condition is.
+ * severity. The rules that begin with {@code also} add to the diagnosis, whatever its condition is. Only those that begin with
+ * {@code then} can see the diagnosis so far.
  */
 public final class DiagnosisRules {
     private static final List<Rule> RULES = List.of(
@@ -66,18 +68,18 @@ public final class DiagnosisRules {
             then(LearnerRules::blockRejoin),
             then(KubernetesRules::certificatesExpired),
             then(KubernetesRules::apiServersStopped),
-            then(KubernetesRules::hostObstacles),
-            then(KubernetesRules::kubeletsExpired),
-            then(KubernetesNodeRules::reinstalled),
-            then(KubernetesNodeRules::notAdopted),
+            also(KubernetesRules::hostObstacles),
+            also(KubernetesRules::kubeletsExpired),
+            also(KubernetesNodeRules::reinstalled),
+            also(KubernetesNodeRules::notAdopted),
             then(PeerRules::stalledConnections),
-            then(PeerRules::blockedPorts),
-            then(PeerRules::unresolvedNames),
-            then(PeerRules::seenFromHere),
-            then(RiskRules::quota),
-            then(RiskRules::clocks),
+            also(PeerRules::blockedPorts),
+            also(PeerRules::unresolvedNames),
+            also(PeerRules::seenFromHere),
+            also(RiskRules::quota),
+            also(RiskRules::clocks),
             then(RiskRules::unverified),
-            then(RecordRules::recoveryOpen),
+            also(RecordRules::recoveryOpen),
             then(RecordRules::failedRepair),
             then(EndpointRules::procedures),
             then(EndpointRules::replacementOpen));

@@ -53,10 +53,10 @@ final class EndpointRules {
         List<Advice> advice =
                 Stream.concat(soFar.advice().stream(), added.stream()).toList();
         return Verdict.of(
-                        ClusterCondition.HEALTHY,
-                        snapshot.map(ManualRestore::cause).stream().toList(),
-                        advice)
-                .map(verdict -> verdict.placed(Verdict.Placement.INSTEAD));
+                ClusterCondition.HEALTHY,
+                snapshot.map(ManualRestore::cause).stream().toList(),
+                advice,
+                Verdict.Placement.INSTEAD);
     }
 
     /** A procedure for each repair that would need a cluster file, and for the members that do not answer. */

@@ -8,7 +8,6 @@ import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
-import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
@@ -47,17 +46,17 @@ final class KubernetesNodeRules {
                 .toList();
     }
 
-    static Optional<Verdict> reinstalled(ClusterEvidence evidence, Diagnosis soFar) {
+    static Optional<Verdict> reinstalled(ClusterEvidence evidence) {
         List<Cause> causes = evidence.members().stream()
                 .filter(member -> needsJoin(evidence, member) && isBlank(member))
                 .map(member -> Cause.fact(
                         Cause.Kind.HOST_OBSTACLE, member.name(), "the node has no etcd manifest and no data"))
                 .toList();
-        return causes.isEmpty() ? Optional.empty() : Verdict.of(ClusterCondition.HEALTHY, causes, List.of());
+        return Verdict.ifAny(ClusterCondition.HEALTHY, causes, List.of(), Verdict.Placement.AFTER);
     }
 
     /** No plan can reach a new node until the cluster file has it. */
-    static Optional<Verdict> notAdopted(ClusterEvidence evidence, Diagnosis soFar) {
+    static Optional<Verdict> notAdopted(ClusterEvidence evidence) {
         List<String> joined = joined(evidence);
         if (joined.isEmpty()) {
             return Optional.empty();

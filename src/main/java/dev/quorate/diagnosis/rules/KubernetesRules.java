@@ -45,7 +45,7 @@ final class KubernetesRules {
     }
 
     /** Every repair that starts a pod needs the kubelet. Its certificate can wait until after the repair only while it still runs. */
-    static Optional<Verdict> kubeletsExpired(ClusterEvidence evidence, Diagnosis soFar) {
+    static Optional<Verdict> kubeletsExpired(ClusterEvidence evidence) {
         List<Cause> causes = new ArrayList<>();
         List<Advice> advice = new ArrayList<>();
         evidence.site().kubernetes().kubelets().forEach((name, kubelet) -> {
@@ -54,10 +54,11 @@ final class KubernetesRules {
         });
         boolean running =
                 evidence.site().kubernetes().kubelets().values().stream().allMatch(ExpiredKubelet::running);
-        return causes.isEmpty()
-                ? Optional.empty()
-                : Verdict.of(ClusterCondition.CERTIFICATES_EXPIRED, causes, Advice.inOrder(advice))
-                        .map(verdict -> verdict.placed(running ? Verdict.Placement.AFTER : Verdict.Placement.BEFORE));
+        return Verdict.ifAny(
+                ClusterCondition.CERTIFICATES_EXPIRED,
+                causes,
+                Advice.inOrder(advice),
+                running ? Verdict.Placement.AFTER : Verdict.Placement.BEFORE);
     }
 
     static Optional<Verdict> apiServersStopped(ClusterEvidence evidence, Diagnosis soFar) {
@@ -76,7 +77,7 @@ final class KubernetesRules {
     }
 
     /** No plan works on such a host, so the other advice would be refused. */
-    static Optional<Verdict> hostObstacles(ClusterEvidence evidence, Diagnosis soFar) {
+    static Optional<Verdict> hostObstacles(ClusterEvidence evidence) {
         List<Cause> causes = new ArrayList<>();
         List<Advice> advice = new ArrayList<>();
         for (MemberEvidence member : evidence.members()) {
@@ -91,9 +92,6 @@ final class KubernetesRules {
                                 : evidence.advise(Action.REMOVE_OBSTACLE, List.of(member.name()), obstacle.remedy()));
             });
         }
-        return causes.isEmpty()
-                ? Optional.empty()
-                : Verdict.of(ClusterCondition.HEALTHY, causes, Advice.inOrder(advice))
-                        .map(verdict -> verdict.placed(Verdict.Placement.INSTEAD));
+        return Verdict.ifAny(ClusterCondition.HEALTHY, causes, Advice.inOrder(advice), Verdict.Placement.INSTEAD);
     }
 }

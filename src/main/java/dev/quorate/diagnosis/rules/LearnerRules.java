@@ -40,8 +40,7 @@ final class LearnerRules {
         if (advice.size() == soFar.advice().size()) {
             return Optional.empty();
         }
-        return Verdict.of(ClusterCondition.HEALTHY, List.of(), advice)
-                .map(verdict -> verdict.placed(Verdict.Placement.INSTEAD));
+        return Verdict.of(ClusterCondition.HEALTHY, List.of(), advice, Verdict.Placement.INSTEAD);
     }
 
     private static Advice resolve(ClusterEvidence evidence, MemberEvidence learner) {

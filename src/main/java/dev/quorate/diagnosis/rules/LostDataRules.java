@@ -107,8 +107,11 @@ final class LostDataRules {
         if (full.isEmpty()) {
             return Optional.empty();
         }
-        return Verdict.of(ClusterCondition.HEALTHY, evidence.advise(Action.MAKE_ROOM_FOR_RECOVERY, full))
-                .map(verdict -> verdict.placed(Verdict.Placement.BEFORE));
+        return Verdict.of(
+                ClusterCondition.HEALTHY,
+                List.of(),
+                List.of(evidence.advise(Action.MAKE_ROOM_FOR_RECOVERY, full)),
+                Verdict.Placement.BEFORE);
     }
 
     /** What is lost depends on the data of all members, so nothing is given up before it is known. */

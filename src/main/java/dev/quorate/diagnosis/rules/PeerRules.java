@@ -21,7 +21,7 @@ final class PeerRules {
 
     private PeerRules() {}
 
-    static Optional<Verdict> unresolvedNames(ClusterEvidence evidence, Diagnosis soFar) {
+    static Optional<Verdict> unresolvedNames(ClusterEvidence evidence) {
         List<PeerLink> links = only(evidence.site().peers().unresolved(), PeerLink::fromMember);
         List<String> hosts = distinct(links, PeerLink::from);
         List<Cause> causes = new ArrayList<>();
@@ -40,7 +40,7 @@ final class PeerRules {
                         text(links, link -> link.url().host())));
     }
 
-    static Optional<Verdict> blockedPorts(ClusterEvidence evidence, Diagnosis soFar) {
+    static Optional<Verdict> blockedPorts(ClusterEvidence evidence) {
         List<PeerLink> links = only(evidence.site().peers().blocked(evidence.answering()), PeerLink::fromMember);
         List<String> targets = distinct(links, PeerLink::to);
         List<Cause> causes = new ArrayList<>();
@@ -81,12 +81,14 @@ final class PeerRules {
             causes.add(Cause.fact(Cause.Kind.PEER_STALLED, host, text));
         }
         return Verdict.of(
-                        ClusterCondition.HEALTHY, causes, List.of(evidence.advise(Action.WAIT_FOR_CONNECTIONS, hosts)))
-                .map(verdict -> verdict.placed(Verdict.Placement.FIRST));
+                ClusterCondition.HEALTHY,
+                causes,
+                List.of(evidence.advise(Action.WAIT_FOR_CONNECTIONS, hosts)),
+                Verdict.Placement.FIRST);
     }
 
     /** This machine may have other name servers and other firewall rules than the members, so these are guesses. */
-    static Optional<Verdict> seenFromHere(ClusterEvidence evidence, Diagnosis soFar) {
+    static Optional<Verdict> seenFromHere(ClusterEvidence evidence) {
         List<Cause> guesses = new ArrayList<>();
         for (PeerLink link : only(evidence.site().peers().unresolved(), each -> !each.fromMember())) {
             String text =
@@ -99,15 +101,11 @@ final class PeerRules {
                     .formatted(link.to(), link.url());
             guesses.add(new Cause(Cause.Kind.PEER_UNREACHABLE, link.to(), false, text));
         }
-        return guesses.isEmpty() ? Optional.empty() : Verdict.of(ClusterCondition.HEALTHY, guesses, List.of());
+        return Verdict.ifAny(ClusterCondition.HEALTHY, guesses, List.of(), Verdict.Placement.AFTER);
     }
 
     private static Optional<Verdict> verdict(List<Cause> causes, Advice repair) {
-        if (causes.isEmpty()) {
-            return Optional.empty();
-        }
-        return Verdict.of(ClusterCondition.PEER_UNREACHABLE, causes, List.of(repair))
-                .map(verdict -> verdict.placed(Verdict.Placement.BEFORE));
+        return Verdict.ifAny(ClusterCondition.PEER_UNREACHABLE, causes, List.of(repair), Verdict.Placement.BEFORE);
     }
 
     private static List<PeerLink> only(List<PeerLink> links, Predicate<PeerLink> wanted) {

@@ -59,7 +59,7 @@ final class RecordRules {
     }
 
     /** Without the hosts, it is only known that a recovery is on record. */
-    static Optional<Verdict> recoveryOpen(ClusterEvidence evidence, Diagnosis soFar) {
+    static Optional<Verdict> recoveryOpen(ClusterEvidence evidence) {
         if (!evidence.records().recoveryOpen()) {
             return Optional.empty();
         }
@@ -88,10 +88,10 @@ final class RecordRules {
                                 failure.get().error().map(what -> ": " + what).orElse(""));
                 boolean first = step.equals(soFar.advice().getFirst());
                 return Verdict.of(
-                                ClusterCondition.HEALTHY,
-                                List.of(Cause.fact(Cause.Kind.REPAIR_FAILED, text)),
-                                first ? instead(evidence, soFar.advice(), failure.get()) : soFar.advice())
-                        .map(verdict -> verdict.placed(Verdict.Placement.INSTEAD));
+                        ClusterCondition.HEALTHY,
+                        List.of(Cause.fact(Cause.Kind.REPAIR_FAILED, text)),
+                        first ? instead(evidence, soFar.advice(), failure.get()) : soFar.advice(),
+                        Verdict.Placement.INSTEAD);
             }
         }
         return Optional.empty();

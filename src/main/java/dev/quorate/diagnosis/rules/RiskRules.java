@@ -25,7 +25,7 @@ final class RiskRules {
 
     private RiskRules() {}
 
-    static Optional<Verdict> quota(ClusterEvidence evidence, Diagnosis soFar) {
+    static Optional<Verdict> quota(ClusterEvidence evidence) {
         Optional<QuotaUse> fullest = evidence.state()
                 .filter(ClusterState::quorum)
                 .flatMap(state ->
@@ -38,21 +38,18 @@ final class RiskRules {
                         .map(verdict -> verdict.rated(severity))));
     }
 
-    static Optional<Verdict> clocks(ClusterEvidence evidence, Diagnosis soFar) {
+    static Optional<Verdict> clocks(ClusterEvidence evidence) {
         List<String> wrong = new EvidenceObservations(evidence).failing(Observation.Subject.CLOCK);
-        if (wrong.isEmpty()) {
-            return Optional.empty();
-        }
-        return Verdict.of(
-                        ClusterCondition.CLOCK_WRONG,
-                        wrong.stream()
-                                .map(name -> Cause.fact(
-                                        Cause.Kind.CLOCK_WRONG,
-                                        name,
-                                        "certificates and leases do not work correctly while its clock is wrong"))
-                                .toList(),
-                        List.of(evidence.advise(Action.CORRECT_CLOCK, wrong)))
-                .map(verdict -> verdict.placed(Verdict.Placement.BEFORE));
+        return Verdict.ifAny(
+                ClusterCondition.CLOCK_WRONG,
+                wrong.stream()
+                        .map(name -> Cause.fact(
+                                Cause.Kind.CLOCK_WRONG,
+                                name,
+                                "certificates and leases do not work correctly while its clock is wrong"))
+                        .toList(),
+                List.of(evidence.advise(Action.CORRECT_CLOCK, wrong)),
+                Verdict.Placement.BEFORE);
     }
 
     /** No fault was found, but a check that could have found one has failed. */

@@ -32,6 +32,11 @@ interface Rule {
         };
     }
 
+    /** It judges the evidence alone, and its causes and advice are added to those of the other rules. */
+    static Rule also(Function<ClusterEvidence, Optional<Verdict>> judge) {
+        return diagnosis -> judge.apply(diagnosis.evidence()).ifPresent(diagnosis::add);
+    }
+
     /** It sees the diagnosis so far, and its verdict says how it adds to that. */
     static Rule then(BiFunction<ClusterEvidence, Diagnosis, Optional<Verdict>> judge) {
         return diagnosis -> judge.apply(diagnosis.evidence(), diagnosis.soFar()).ifPresent(diagnosis::add);

@@ -38,7 +38,17 @@ record Verdict(
     }
 
     static Optional<Verdict> of(ClusterCondition condition, List<Cause> causes, List<Advice> advice) {
-        return Optional.of(new Verdict(condition, condition.severity(), causes, advice, Placement.AFTER, false));
+        return of(condition, causes, advice, Placement.AFTER);
+    }
+
+    static Optional<Verdict> of(ClusterCondition condition, List<Cause> causes, List<Advice> advice, Placement where) {
+        return Optional.of(new Verdict(condition, condition.severity(), causes, advice, where, false));
+    }
+
+    /** Empty if there are no {@code causes}. */
+    static Optional<Verdict> ifAny(
+            ClusterCondition condition, List<Cause> causes, List<Advice> advice, Placement where) {
+        return causes.isEmpty() ? Optional.empty() : of(condition, causes, advice, where);
     }
 
     static Optional<Verdict> of(ClusterCondition condition, Advice... advice) {
