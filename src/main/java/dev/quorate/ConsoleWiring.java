@@ -16,6 +16,7 @@ import dev.quorate.console.jobs.JobCommands;
 import dev.quorate.console.jobs.Jobs;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Binder;
+import dev.quorate.console.line.BindingParser;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.SafeText;
 import dev.quorate.console.line.Scan;
@@ -46,6 +47,7 @@ import dev.quorate.diagnosis.prompt.HealthProbe;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.NamedMembers;
@@ -53,6 +55,7 @@ import dev.quorate.session.passphrase.SudoSecrets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Builds the parts that read and run lines, with the commands of all features. */
@@ -82,16 +85,16 @@ final class ConsoleWiring {
     ConsoleWiring(
             SharedServices shared,
             ActiveQuestions questions,
-            List<Feature> features,
+            Function<CommandParser, List<Feature>> features,
             Callable<View> versions,
             Jobs jobs) {
         this.jobs = jobs;
         this.shared = shared;
         this.questions = questions;
-        this.features = features;
+        this.features = features.apply(text -> new BindingParser(binder()).parse(text));
         this.versions = versions;
         this.every = new EveryCommands(binder, executor, shared.clock());
-        this.completion = new CompletionWiring(shared, binder, features);
+        this.completion = new CompletionWiring(shared, binder, this.features);
     }
 
     /**
@@ -106,7 +109,7 @@ final class ConsoleWiring {
 
     private Optional<ConsoleWiring> forLine(List<String> line, FrequentCommand command) {
         List<Feature> needed = features.stream().filter(command::isDeclaredBy).toList();
-        ConsoleWiring small = new ConsoleWiring(shared, questions, needed, versions, jobs);
+        ConsoleWiring small = new ConsoleWiring(shared, questions, _ -> needed, versions, jobs);
         List<Word> before = SourceText.ofArguments(line).words().subList(0, command.positionIn(line));
         try {
             boolean runs = Scan.areGlobalOptions(before)

@@ -9,8 +9,13 @@ import dev.quorate.model.pki.PkiStore;
  * @param park whether to move aside data of another etcd where a member is to be installed
  * @param outage whether to restart a member even if the cluster has no quorum meanwhile
  * @param passphrases for the CA's key, if it is encrypted
+ * @param recovering whether the plan is part of the recovery that is on record
  */
-public record PlanOptions(boolean park, boolean outage, PassphraseSource passphrases) {
+public record PlanOptions(boolean park, boolean outage, PassphraseSource passphrases, boolean recovering) {
+
+    public PlanOptions(boolean park, boolean outage, PassphraseSource passphrases) {
+        this(park, outage, passphrases, false);
+    }
 
     public static final PlanOptions NONE = new PlanOptions(false, false, PkiStore.NO_PASSPHRASE);
 
@@ -20,10 +25,14 @@ public record PlanOptions(boolean park, boolean outage, PassphraseSource passphr
     }
 
     public PlanOptions withPark(boolean allowed) {
-        return new PlanOptions(allowed, outage, passphrases);
+        return new PlanOptions(allowed, outage, passphrases, recovering);
     }
 
     public PlanOptions withOutage(boolean allowed) {
-        return new PlanOptions(park, allowed, passphrases);
+        return new PlanOptions(park, allowed, passphrases, recovering);
+    }
+
+    public PlanOptions asRecovery() {
+        return new PlanOptions(park, outage, passphrases, true);
     }
 }

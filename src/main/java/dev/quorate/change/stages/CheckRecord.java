@@ -1,6 +1,7 @@
 package dev.quorate.change.stages;
 
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.RecordCopies;
@@ -17,9 +18,9 @@ import java.util.Optional;
  * Refuses a plan if the record on the hosts shows that this home is out of date: the plan would create an empty cluster in place of
  * an existing one, or start members that a recovery has left out. Warns of an unfinished recovery.
  *
- * @param anew whether the operator allows a new cluster on hosts that had one
+ * @param options if they allow moving data aside, they allow a new cluster on hosts that had one
  */
-record CheckRecord(OperationContext cluster, boolean anew) implements CheckStep {
+record CheckRecord(OperationContext cluster, PlanOptions options) implements CheckStep {
     @Override
     public StepLabel label() {
         return new StepLabel("check records", cluster.spec().name());
@@ -42,7 +43,7 @@ record CheckRecord(OperationContext cluster, boolean anew) implements CheckStep 
                                 .formatted(record.get().since(), name),
                         "run 'recover %s' to update the records on this machine".formatted(target()));
             }
-            if (!anew && !layout.joined() && copies.onHosts().containsKey(name) && hasLostData(layout)) {
+            if (!options.park() && !layout.joined() && copies.onHosts().containsKey(name) && hasLostData(layout)) {
                 return StepState.blocked(
                         "%s was a member of cluster %x, but has no data now, so it would start a new, empty cluster"
                                 .formatted(name, record.get().clusterId()),
@@ -55,9 +56,8 @@ record CheckRecord(OperationContext cluster, boolean anew) implements CheckStep 
 
     private StepState done() {
         boolean unfinished = Files.exists(cluster.home().recovery())
-                && ClusterLock.holder(cluster.home())
-                        .filter(command -> command.startsWith("recover "))
-                        .isEmpty();
+                && !options.recovering()
+                && ClusterLock.otherHolder(cluster.home()).isEmpty();
         String warning = ("a recovery has not finished. Run 'recover %1$s' to see how to continue it, or 'recover"
                         + " abort %1$s' to cancel it")
                 .formatted(target());

@@ -97,7 +97,7 @@ public final class ClusterStages {
                     .collect(Collectors.toSet());
             steps.add(new CheckMembers(expected, onRecord, asItWas(), moving));
         }
-        steps.add(new CheckRecord(cluster, options.park()));
+        steps.add(new CheckRecord(cluster, options));
         steps.addAll(source.checks(hosts()));
         steps.addAll(source.packageChecks(reached));
         return new Stage("check hosts", Stage.Order.PARALLEL, steps);
@@ -299,7 +299,7 @@ public final class ClusterStages {
 
     /** The part of {@link #checkHosts} that compares this home with the record on the hosts. */
     public Stage checkRecord() {
-        return Stage.of(new CheckRecord(cluster, options.park()));
+        return Stage.of(new CheckRecord(cluster, options));
     }
 
     /** Belongs after the cluster has formed. */

@@ -8,13 +8,15 @@ import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.RestorableSnapshot;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
+import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.session.audit.AuditFile;
 import dev.quorate.session.audit.Auditor;
 import java.time.Instant;
 import java.util.Optional;
 
 /** Makes the assessment that {@code recover} and {@code doctor} show, and records it for {@code status} and the prompt. */
-public record Assessments(EvidenceCollector collector, EndpointRecords endpoints, AuditFile log, Auditor auditor) {
+public record Assessments(
+        EvidenceCollector collector, EndpointRecords endpoints, AuditFile log, Auditor auditor, CommandParser parser) {
 
     /** Enough for the entries of several large plans. */
     private static final int LOG_BYTES = 1 << 20;
@@ -48,7 +50,7 @@ public record Assessments(EvidenceCollector collector, EndpointRecords endpoints
             // The audit log is large, so it is read only if there is something to repair.
             LocalRecords records = evidence.records();
             found = DiagnosisRules.assess(
-                    evidence.with(records.with(FailedRepair.in(log.last(LOG_BYTES), evidence, records.now()))));
+                    evidence.with(records.with(FailedRepair.in(log.last(LOG_BYTES), evidence, records.now(), parser))));
         }
         if (alwaysLogged || !found.diagnosis().healthy()) {
             auditor.recordIfPossible(start, evidence.cluster(), found.event(), 0);

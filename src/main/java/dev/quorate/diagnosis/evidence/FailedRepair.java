@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.evidence;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditEvent.Kind;
 import dev.quorate.session.audit.AuditNote;
@@ -10,11 +11,12 @@ import dev.quorate.session.health.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,35 +24,36 @@ import java.util.stream.Stream;
  *
  * @param run its entry, with the error and the hint if it is a command that runs a plan
  */
-public record FailedRepair(AuditEntry run) {
+public record FailedRepair(AuditEntry run, CommandParser parser) {
     private static final Duration RECENT = Duration.ofMinutes(30);
 
     /** Flags that change the repair. Others, such as {@code --yes}, do not make it another command. */
-    private static final Set<String> DECISIVE =
-            Set.of("--from", "--without", "--host", "--hosts", "--in-place", "--rev");
+    private static final Set<String> DECISIVE = Set.of("from", "without", "host", "hosts", "in-place", "rev");
 
     /**
      * The commands whose last run has failed, if nothing has changed the cluster since. The newest comes first.
      *
      * @param log the newest entries, in the order in which they ended
      */
-    public static List<FailedRepair> in(List<AuditEntry> log, ClusterEvidence evidence, Instant now) {
+    public static List<FailedRepair> in(
+            List<AuditEntry> log, ClusterEvidence evidence, Instant now, CommandParser parser) {
         List<AuditEntry> own = log.stream()
                 .filter(entry -> entry.cluster().equals(evidence.cluster()))
                 .filter(entry -> entry.time().plus(entry.took()).isAfter(now.minus(RECENT)))
                 .toList();
         List<FailedRepair> failures = new ArrayList<>();
-        Set<List<String>> seen = new HashSet<>();
+        Set<CommandParser.Command> seen = new HashSet<>();
         for (int i = own.size() - 1; i >= 0; i--) {
             AuditEntry entry = own.get(i);
             if (entry.event().kind() == Kind.DONE && !isPartOfFailure(entry, own)) {
                 break;
             }
+            var repair = new FailedRepair(entry, parser);
             if (entry.event().kind() == Kind.CHANGE
-                    && seen.add(meaning(entry.event().text(), entry.cluster()))
+                    && repair.meaning(entry.event().text()).filter(seen::add).isPresent()
                     && hasFailed(entry)
                     && isUnchanged(own, i, fingerprint(evidence))) {
-                failures.add(new FailedRepair(entry));
+                failures.add(repair);
             }
         }
         return failures;
@@ -110,21 +113,20 @@ public record FailedRepair(AuditEntry run) {
                 .noneMatch(code -> code.status() == run.status());
     }
 
-    /** The words before the first flag without the name of the cluster, and the decisive flags. */
-    private static List<String> meaning(String line, String cluster) {
-        List<String> words = List.of(line.split("[ =]+"));
-        Stream<String> command =
-                words.stream().takeWhile(word -> !word.startsWith("-")).filter(word -> !word.equals(cluster));
-        Stream<String> flags = IntStream.range(1, words.size())
-                .filter(i -> DECISIVE.contains(words.get(i - 1)))
-                .mapToObj(i -> words.get(i - 1) + " " + words.get(i))
-                .sorted();
-        return Stream.concat(command, flags).toList();
+    /** The command with its decisive flags, and without the name of the cluster. */
+    private Optional<CommandParser.Command> meaning(String text) {
+        return parser.parse(text).map(command -> {
+            Map<String, List<String>> flags = new HashMap<>(command.flags());
+            flags.keySet().retainAll(DECISIVE);
+            List<String> arguments = new ArrayList<>(command.arguments());
+            arguments.removeIf(run.cluster()::equals);
+            return new CommandParser.Command(command.name(), arguments, flags);
+        });
     }
 
     /** Whether {@code command} is the same repair. */
     public boolean matches(String command) {
-        return meaning(run.event().text(), run.cluster()).equals(meaning(command, run.cluster()));
+        return meaning(run.event().text()).equals(meaning(command));
     }
 
     public Optional<String> error() {

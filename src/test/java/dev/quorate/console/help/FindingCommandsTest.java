@@ -115,6 +115,10 @@ class FindingCommandsTest {
                 .forOneLine()
                 .etcd();
         return Catalogs.proposals(
-                home, etcd, shared -> new RecoverFeature(shared, _ -> Optional.empty(), _ -> Optional.empty()), line);
+                home,
+                etcd,
+                shared ->
+                        new RecoverFeature(shared, _ -> Optional.empty(), _ -> Optional.empty(), _ -> Optional.empty()),
+                line);
     }
 }

@@ -3,13 +3,18 @@ package dev.quorate.diagnosis.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.quorate.Catalogs;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.console.line.Binder;
+import dev.quorate.console.line.BindingParser;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.evidence.LocalRecords;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditEvent.Kind;
@@ -19,9 +24,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecondAttemptTest {
 
@@ -30,6 +38,21 @@ class SecondAttemptTest {
     private final List<AuditEntry> log = new ArrayList<>();
     private final BrokenCluster stopped =
             new BrokenCluster().serving().serving().stopped(2, 9);
+
+    private CommandParser parser;
+
+    @BeforeEach
+    void declareCommands(@TempDir Path home) {
+        parser = new BindingParser(new Binder(Catalogs.real(home)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--yes cluster up", "cluster up --yes prod", "cluster up 'prod'"})
+    void recognizesAFailedCommandInAnySpelling(String line) {
+        record(AuditEvent.of(Kind.CHANGE, line, List.of()), 1);
+
+        assertThat(after(stopped).diagnosis().causes()).extracting(Cause::kind).contains(Cause.Kind.REPAIR_FAILED);
+    }
 
     @Test
     void rebuildsAMemberThatEndedWhenItWasStarted() {
@@ -94,8 +117,8 @@ class SecondAttemptTest {
     @Test
     void forgetsAFailureAfterAnotherChangeOrAWhile() {
         failToStart("permission denied");
-        assertThat(FailedRepair.in(log, stopped.evidence(), NOW)).hasSize(1);
-        assertThat(FailedRepair.in(log, stopped.evidence(), NOW.plus(Duration.ofHours(1))))
+        assertThat(FailedRepair.in(log, stopped.evidence(), NOW, parser)).hasSize(1);
+        assertThat(FailedRepair.in(log, stopped.evidence(), NOW.plus(Duration.ofHours(1)), parser))
                 .isEmpty();
 
         record(AuditEvent.of(Kind.DONE, "recover certificates", List.of()), 0);
@@ -124,7 +147,7 @@ class SecondAttemptTest {
 
     private Assessment after(BrokenCluster cluster) {
         ClusterEvidence evidence = cluster.evidence();
-        return DiagnosisRules.assess(
-                evidence.with(new LocalRecords(NOW, List.of(), FailedRepair.in(log, evidence, NOW), false, false)));
+        return DiagnosisRules.assess(evidence.with(
+                new LocalRecords(NOW, List.of(), FailedRepair.in(log, evidence, NOW, parser), false, false)));
     }
 }

@@ -39,6 +39,6 @@ record UnreachableReport(Optional<String> cluster, List<Reply<?>> replies, Diagn
                 replies.size() == 1
                         ? "the endpoint did not respond"
                         : "none of the " + replies.size() + " endpoints responded",
-                hint.contains("run recover") ? hint : hint + "; or run recover, which searches for the cause");
+                hint);
     }
 }

@@ -10,6 +10,7 @@ import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.rescue.recover.plan.RecoveryProgress;
 import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.session.audit.AuditFile;
@@ -28,7 +29,8 @@ import java.util.function.Supplier;
 public record RecoverFeature(
         SharedServices shared,
         Function<ClusterSpec, Optional<LastSnapshot>> snapshots,
-        Function<String, Optional<LastSnapshot>> contextSnapshots)
+        Function<String, Optional<LastSnapshot>> contextSnapshots,
+        CommandParser parser)
         implements Feature {
 
     @Override
@@ -58,7 +60,8 @@ public record RecoverFeature(
                 collector(),
                 new EndpointRecords(shared.home(), folder, contextSnapshots),
                 new AuditFile(shared.home().audit()),
-                shared.auditor());
+                shared.auditor(),
+                parser);
     }
 
     private EvidenceArchive archive() {

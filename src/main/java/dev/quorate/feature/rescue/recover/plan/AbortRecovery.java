@@ -156,7 +156,7 @@ final class AbortRecovery implements ClusterOperation {
     private List<Stage> recordNewCluster(OperationContext context) {
         RecoveryRequest request = record.request();
         var recovery = new Recovery(
-                PlanOptions.NONE,
+                PlanOptions.NONE.asRecovery(),
                 request.bump(),
                 record.token(),
                 request.without(),

@@ -222,8 +222,10 @@ final class RecoveryCommands implements CommandGroup {
     private Recovery recovery(Invocation line, KnownCluster cluster) {
         List<String> without = line.get(WITHOUT);
         Set<String> gone = without.isEmpty() ? Set.of() : cluster.members(without);
-        PlanOptions options =
-                PlanOptions.of(shared.passphrases().once(line)).withPark(true).withOutage(true);
+        PlanOptions options = PlanOptions.of(shared.passphrases().once(line))
+                .withPark(true)
+                .withOutage(true)
+                .asRecovery();
         return new Recovery(options, line.get(BUMP), RandomToken.next(), gone, shared.clock());
     }
 

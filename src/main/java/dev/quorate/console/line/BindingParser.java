@@ -1,0 +1,32 @@
+package dev.quorate.console.line;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.CommandParser;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.shell.core.command.Command;
+
+/** Parses with the console's own lexer and declarations. */
+public record BindingParser(Binder binder) implements CommandParser {
+
+    @Override
+    public Optional<Command> parse(String text) {
+        List<SourceText> lines = Lexer.lex(text).lines();
+        try {
+            return lines.size() == 1 ? Optional.of(command(binder.bind(lines.getFirst()))) : Optional.empty();
+        } catch (BindException | OperatorException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Command command(ParsedCommand parsed) {
+        Map<String, List<String>> flags = new TreeMap<>();
+        parsed.flagWords().forEach((flag, words) -> flags.put(flag.name(), words));
+        return new Command(
+                parsed.command().words(),
+                parsed.positionals().stream().map(Word::text).toList(),
+                flags);
+    }
+}
