@@ -34,6 +34,7 @@ public final class DestinationFiles implements AutoCloseable {
     private final SnapshotStorage storage;
     private final Lazy<WorkDirectory> work;
     private final Map<StoredChangeFile, Path> folders = new HashMap<>();
+ private final Map<String, String> damaged = new HashMap<>();
 
     public DestinationFiles(SnapshotStorage storage, StateDirectory home) {
         this.storage = storage;
@@ -61,7 +62,17 @@ public final class DestinationFiles implements AutoCloseable {
     }
 
     private Path fetchAll(List<String> names) throws InterruptedException {
-        return storage instanceof LocalStorage local ? local.directory() : storage.fetchAll(names, work());
+        if (storage instanceof LocalStorage local) {
+            return local.directory();
+        }
+        SnapshotStorage.Fetched fetched = storage.fetchAll(names, work());
+        names.forEach(damaged::remove);
+        damaged.putAll(fetched.damaged());
+        for (String name : fetched.damaged().keySet()) {
+            Path remains = fetched.directory().resolve(name);
+            SnapshotFaults.reading(remains, () -> Files.deleteIfExists(remains));
+        }
+        return fetched.directory();
     }
 
     /** @param batches receives those before any damage; without it, only the checksums are checked */
@@ -79,9 +90,14 @@ public final class DestinationFiles implements AutoCloseable {
                 return ChangeFileReader.read(whole, file.name().text(), batches);
             }
             return file.pieces().isEmpty()
-                    ? ChangeFileSummary.unreadable("is missing")
+                    ? ChangeFileSummary.unreadable(absence(file.name().text()))
                     : readPieces(file, folder, batches);
         });
+    }
+
+    /** Why a file that was to be fetched is not here, to follow its name. */
+    private String absence(String name) {
+        return damaged.getOrDefault(name, "is missing");
     }
 
     /** If the whole file is shorter than this, its upload was interrupted. */
@@ -107,14 +123,15 @@ public final class DestinationFiles implements AutoCloseable {
             }
         }
         ChangeFileSummary read = ChangeFileReader.read(joined, file.name().text(), batches);
-        if (size >= file.pieces().getLast() || read.damage().isPresent()) {
+        String next = file.name().piece(size);
+        if (!damaged.containsKey(next) && (size >= file.pieces().getLast() || read.damage().isPresent())) {
             return read;
         }
         return new ChangeFileSummary(
                 read.header(),
                 read.position(),
                 read.end(),
-                Optional.of("is incomplete: part " + file.name().piece(size) + " is missing"));
+                Optional.of("is incomplete: part " + next + " " + absence(next)));
     }
 
     /**
@@ -126,7 +143,7 @@ public final class DestinationFiles implements AutoCloseable {
         SnapshotFile file = new SnapshotFile(fetchAll(List.of(name.text())).resolve(name.text()));
         String location = storage.location(name.text());
         if (!Files.exists(file.path())) {
-            throw new DamagedException(location + " is missing");
+            throw new DamagedException(location + " " + absence(name.text()));
         }
         try {
             SnapshotFile plain = unpacked(file);

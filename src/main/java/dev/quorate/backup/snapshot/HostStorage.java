@@ -13,6 +13,7 @@ import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -38,14 +39,13 @@ public record HostStorage(Host host, Path directory) implements SnapshotStorage 
     }
 
     @Override
-    public Path fetchAll(List<String> names, Path local) throws InterruptedException {
+    public Fetched fetchAll(List<String> names, Path local) throws InterruptedException {
         for (Path file : host.files()
                 .stats(names.stream().map(directory::resolve).toList())
                 .keySet()) {
             fetch(file.getFileName().toString(), local);
         }
-        return local;
-    }
+        return new Fetched(local, Map.of()); }
 
     private void requireDirectory() throws InterruptedException {
         if (host.files().stat(directory).isEmpty()) {

@@ -15,6 +15,7 @@ import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -39,8 +40,7 @@ public record LocalStorage(Path directory) implements SnapshotStorage {
     }
 
     @Override
-    public Path fetchAll(List<String> names, Path unused) {
-        return directory;
+    public Fetched fetchAll(List<String> names, Path unused) { return new Fetched(directory, Map.of());
     }
 
     private void requireDirectory() {

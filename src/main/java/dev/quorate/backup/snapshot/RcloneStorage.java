@@ -18,10 +18,12 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -70,7 +72,7 @@ public record RcloneStorage(Host here, String remote, StateDirectory home, Map<S
     public List<StoredSnapshot> snapshots() throws InterruptedException {
         List<StoredSnapshot> snapshots = new ArrayList<>();
         try (WorkDirectory manifests = WorkDirectory.in(home)) {
-            rclone("copy", "--max-depth=1", "--max-size=64k", "--include=*.json", remote, manifests.path());
+            download(command("copy", "--max-depth=1", "--max-size=64k", "--include=*.json", remote, manifests.path()));
             for (StoredSnapshot file : files()) {
                 if (StoredSnapshot.mayBeSnapshot(file.name(), file.size())) {
                     Optional<SnapshotManifest> manifest = manifest(
@@ -122,13 +124,15 @@ public record RcloneStorage(Host here, String remote, StateDirectory home, Map<S
 
     @Override
     public Path fetch(String name, Path directory) throws InterruptedException {
-        rclone("copyto", path(name), directory.resolve(name));
+        download(command("copyto", path(name), directory.resolve(name))).values().forEach(damage -> {
+            throw OperatorException.of(ExitCode.ERROR, location(name) + " " + damage, "use another snapshot");
+        });
         return directory.resolve(name);
     }
 
     @Override
     public void store(Path file, String name) throws InterruptedException {
-        rclone("copyto", "--copy-links", file.toAbsolutePath(), path(name));
+        upload(command -> command, "copyto", "--copy-links", file.toAbsolutePath(), path(name));
     }
 
     @Override
@@ -142,14 +146,31 @@ public record RcloneStorage(Host here, String remote, StateDirectory home, Map<S
     }
 
     @Override
-    public Path fetchAll(List<String> names, Path directory) throws InterruptedException {
-        withNames(names, command("copy", "--files-from-raw=-", "--no-traverse", "--transfers=16", remote, directory));
-        return directory;
+    public Fetched fetchAll(List<String> names, Path directory) throws InterruptedException {
+        ShellCommand copy = command("copy", "--files-from-raw=-", "--no-traverse", "--transfers=16", remote, directory);
+        Map<String, String> damaged = names.isEmpty() ? Map.of() : download(withNames(names, copy));
+        if (!damaged.isEmpty()) {
+            // A broken connection also ends a file early, so only a second failure counts.
+            damaged = download(withNames(damaged.keySet(), copy));
+        }
+        return new Fetched(directory, damaged);
+    }
+
+    /** Returns the files that {@code copy} could not decrypt or unpack. Any other failure is thrown. */
+    private Map<String, String> download(ShellCommand copy) throws InterruptedException {
+        CommandResult result = attempt(copy);
+        Map<String, String> damaged = result.succeeded() ? Map.of() : RcloneLog.damagedFiles(result.errorText());
+        if (damaged.isEmpty()) {
+            succeeded(result);
+        }
+        return damaged;
     }
 
     @Override
     public void delete(List<String> names) throws InterruptedException {
-        withNames(names, command("delete", SILENCE, "--files-from-raw=-", "--no-traverse", remote));
+        if (!names.isEmpty()) {
+            run(withNames(names, command("delete", SILENCE, "--files-from-raw=-", "--no-traverse", remote)));
+        }
     }
 
     /**
@@ -175,16 +196,20 @@ public record RcloneStorage(Host here, String remote, StateDirectory home, Map<S
         }
     }
 
-    private void withNames(List<String> names, ShellCommand command) throws InterruptedException {
-        if (!names.isEmpty()) {
-            run(command.withInput(String.join("\n", names).getBytes(StandardCharsets.UTF_8)));
-        }
+    private static ShellCommand withNames(Collection<String> names, ShellCommand command) {
+        return command.withInput(String.join("\n", names).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Stores a small file, which never reaches the disk of this machine. Gives up soon if the storage is silent. */
     public void store(byte[] content, String name) throws InterruptedException {
-        run(command("rcat", SILENCE, "--streaming-upload-cutoff=" + (content.length + 1) + "B", path(name))
-                .withInput(content));
+        upload(command -> command.withInput(content), "rcat", SILENCE, "--streaming-upload-cutoff=" + (content.length + 1) + "B", path(name));
+    }
+
+    /** rclone would first try to create the bucket, which many keys may not do. It gets to do that only if the bucket is missing. */
+    private void upload(UnaryOperator<ShellCommand> input, Object... arguments) throws InterruptedException {
+        CommandResult result = attempt(input.apply(withProgram(List.of("RCLONE_S3_NO_CHECK_BUCKET=true", "rclone", "--quiet"), arguments)));
+        boolean create = !result.succeeded() && RcloneLog.lacksBucket(result.errorText());
+        succeeded(create ? attempt(input.apply(command(arguments))) : result);
     }
 
     private String path(String name) {

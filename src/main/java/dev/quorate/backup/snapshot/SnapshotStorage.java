@@ -2,11 +2,20 @@ package dev.quorate.backup.snapshot;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** A directory with snapshots and their manifests: on this machine, on a host, or in storage that rclone reaches. */
 public interface SnapshotStorage {
+
+    /**
+     * The result of {@link #fetchAll}.
+     *
+     * @param directory on this machine, which has the files
+     * @param damaged the names of those that could not be decrypted or unpacked, each with a text to follow the name
+     */
+    record Fetched(Path directory, Map<String, String> damaged) {}
 
     /** The file called {@code name}, as an operator types it. */
     String location(String name);
@@ -38,11 +47,9 @@ public interface SnapshotStorage {
 
     /**
      * Like {@link #fetch}, for many files whose names have only letters, digits, dots and dashes. Those that do not exist are
-     * left out.
-     *
-     * @return the directory on this machine that has them: this one, or {@code directory}
+     * left out, and so are those that the storage itself finds damaged.
      */
-    Path fetchAll(List<String> names, Path directory) throws InterruptedException;
+    Fetched fetchAll(List<String> names, Path directory) throws InterruptedException;
 
     /**
      * Distinguishes a directory without backups from one whose names cannot be decrypted.

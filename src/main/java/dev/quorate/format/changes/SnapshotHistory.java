@@ -32,7 +32,7 @@ public final class SnapshotHistory implements BoltDatabase.Visitor {
 
     @Override
     public void entry(Slice key, Slice value) throws DamagedException {
-        if (!amongKeys) {
+        if (!amongKeys || StoredKeys.isRevisionMarker(value)) {
             return;
         }
         StoredMessage stored = StoredMessage.of(value);

@@ -21,6 +21,7 @@ public final class Contents implements BoltDatabase.Visitor {
     private final LiveKeys live = new LiveKeys();
     private final ObjIntConsumer<Slice> liveChanges;
     private boolean hasKeys;
+ private boolean raised;
     private boolean amongKeys;
     private boolean aboutCluster;
     private boolean aboutDatabase;
@@ -63,6 +64,10 @@ public final class Contents implements BoltDatabase.Visitor {
 
     private void change(Slice key, Slice value) throws DamagedException {
         revision = StoredKeys.revisionOf(key);
+        if (StoredKeys.isRevisionMarker(value)) {
+            raised = true;
+            return;
+        }
         int change = live.change(value, StoredKeys.isDeletion(key));
         if (change != 0) {
             liveChanges.accept(LiveKeys.key(value), change);
@@ -78,7 +83,7 @@ public final class Contents implements BoltDatabase.Visitor {
 
     SnapshotStatus status(long size) {
         return new SnapshotStatus(
-                (int) hash.getValue(), revision, entries, live.count(), size, EtcdVersion.parse(storageVersion));
+                (int) hash.getValue(), revision, entries, live.count(), raised, size, EtcdVersion.parse(storageVersion));
     }
 
     /** The cluster version, such as {@code 3.5.0}. etcd has stored it in the database since 3.1. */

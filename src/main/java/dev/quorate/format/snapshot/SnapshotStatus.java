@@ -10,15 +10,21 @@ import java.util.Optional;
  * @param revision of the newest key
  * @param entries number of entries in all buckets, including every revision of a key and etcd's own data; etcdutl up to 3.5
  *     shows it as the number of keys
- * @param liveKeys number of keys that exist at that revision; etcdutl since 3.6 shows it as the number of keys
+ * @param liveKeys number of keys that exist at that revision
+ * @param raised whether a restore has raised the revision
  * @param totalSize of the database in bytes
  * @param storageVersion version of the storage format; empty before etcd 3.6
  */
 public record SnapshotStatus(
-        int hash, long revision, long entries, long liveKeys, long totalSize, Optional<EtcdVersion> storageVersion) {
+        int hash, long revision, long entries, long liveKeys, boolean raised, long totalSize, Optional<EtcdVersion> storageVersion) {
 
     /** The number of keys, as the etcdutl of the snapshot's own version counts them. */
     public long totalKeys() {
-        return storageVersion.isPresent() ? liveKeys : entries;
+        return storageVersion.isPresent() ? countedKeys() : entries;
+    }
+
+    /** The number of keys, as etcdutl counts them since 3.6. It takes the marker of a raised revision for a key. */
+    public long countedKeys() {
+        return raised ? liveKeys + 1 : liveKeys;
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.format.store;
 
+import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
@@ -17,6 +18,9 @@ import java.util.zip.CRC32C;
  * @param compactRevision -1 if the history was never compacted
  */
 public record HistoryHash(int hash, long revision, long compactRevision) {
+
+    /** etcd hashes the {@linkplain StoredKeys#isRevisionMarker marker} of a raised revision like any other key. */
+    private static final KeyRange WITH_EMPTY_KEY = new KeyRange(Bytes.EMPTY, KeyRange.all().end());
 
     /**
      * Hashes {@code database}. Of the entries up to the compaction, only those count that are still current at
@@ -49,7 +53,7 @@ public record HistoryHash(int hash, long revision, long compactRevision) {
 
     /** The positions in the file of the values that keys have at {@code revision}. */
     private static Set<Long> currentEntries(BoltDatabase database, long revision) throws IOException, DamagedException {
-        StoredKeys keys = new StoredKeys(database, KeyRange.all());
+        StoredKeys keys = new StoredKeys(database, WITH_EMPTY_KEY);
         database.walk(new UpTo(revision, keys));
         return keys.keys().stream().map(StoredKey::position).collect(Collectors.toSet());
     }

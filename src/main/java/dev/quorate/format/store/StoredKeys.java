@@ -75,6 +75,14 @@ public final class StoredKeys implements BoltDatabase.Visitor {
         return key.length() > REVISION_BYTES && key.at(REVISION_BYTES) == TOMBSTONE;
     }
 
+    /**
+     * Whether the entry with this value only marks a revision that a restore has raised. etcd keeps it like a key with an empty
+     * name, but no client can read it.
+     */
+    public static boolean isRevisionMarker(Slice value) {
+        return value.length() == 0;
+    }
+
     /** The newest revision that was read. */
     public long revision() {
         return revision;

@@ -28,7 +28,7 @@ record SnapshotStatusView(SnapshotStatus status, Compat compat) implements View 
     }
 
     private long keys() {
-        return versioned() ? status.liveKeys() : status.entries();
+        return versioned() ? status.countedKeys() : status.entries();
     }
 
     private String version() {

@@ -22,6 +22,7 @@ finish() {
 }
 fail() { echo "$1" >&2 && exit 1; }
 ask() { connected "$programs/etcdctl" --dial-timeout 20s "$@"; }
+send() { env "$@" rclone copy --max-depth 1 --size-only --include "$cluster-$member-????????T??????Z.db*" -- . "$upload"; }
 field() { printf '%s\n' "$2" | sed -n "s/^\"$1\" : //p" | tr -d '"'; }
 
 # Of the file names on standard input, prints the snapshots of this member except the newest $1. Never prints $name, even if the
@@ -123,6 +124,10 @@ prune $((keep - 1))
 step="upload to $upload"
 if [ -n "$upload" ]; then
     command -v rclone >/dev/null || fail "rclone is not installed on the host"
-    rclone copy --max-depth 1 --size-only --include "$cluster-$member-????????T??????Z.db*" -- . "$upload"
+    # Many keys may not create buckets, so rclone gets to try that only if the bucket is missing.
+    if ! send RCLONE_S3_NO_CHECK_BUCKET=true; then
+        grep -q NoSuchBucket "$result.log"
+        send
+    fi
     [ "$keep_uploaded" = all ] || prune_uploaded
 fi

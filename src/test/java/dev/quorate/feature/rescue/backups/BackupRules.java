@@ -11,6 +11,8 @@ import dev.quorate.backup.destination.SelfCheckResult;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.backup.Series;
+import dev.quorate.change.backup.SnapshotName;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.changes.SnapshotHistory;
 import dev.quorate.format.snapshot.SnapshotFile;
@@ -26,8 +28,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Judges a continuous backup by what jetcd has read.
@@ -38,6 +42,8 @@ import java.util.TreeMap;
  *   <li>{@code status} passes only while the backup is as current as it says.
  *   <li>What was saved and is younger than the retention span can still be restored.
  *   <li>The backup catches up once the faults have ended.
+ *   <li>No gap and no difference is reported that does not exist.
+ *   <li>A truncated snapshot is reported by its name, and an older one takes its place.
  * </ol>
  */
 final class BackupRules {
@@ -54,7 +60,9 @@ final class BackupRules {
     private final Destination destination;
     private final Path work;
     private final List<Saved> saved = new ArrayList<>();
-    private int clockJumps;
+    private final Set<Instant> seenSeries = new TreeSet<>();
+ private int clockJumps;
+ private int allowedGaps;
 
     BackupRules(BackupScenario scenario, SourceCluster cluster, BackupAgent agent, Destination destination, Path work) {
         this.scenario = scenario;
@@ -73,6 +81,46 @@ final class BackupRules {
     /** Each jump of the agent's clock may shorten the retention span by one interval. */
     void clockJumped() {
         clockJumps++;
+        allowGap();
+    }
+
+    /** Something happens after which the saved changes may not lead to the cluster's state. */
+    void allowGap() {
+        allowedGaps++;
+    }
+
+    /** Rule 5. Series are counted as they appear, because a gap is no longer listed once the series before it is pruned. */
+    void judgeGaps() {
+        destination.names().stream().flatMap(name -> SnapshotName.parse(name).stream()).forEach(name -> seenSeries.add(name.series()));
+        require(5, seenSeries.size() <= allowedGaps + 1, "%d events can cause a gap, but the series are %s".formatted(allowedGaps, seenSeries));
+    }
+
+    /** Rule 5, while the agent is stopped. {@code latest} is the latest point. */
+    void judgeDifferences(Path latest) throws Exception {
+        List<JsonNode> spans = offered().orElseThrow();
+        require(5, spans.size() <= seenSeries.size(), "a series is listed with a gap: " + spans);
+        Program.Result difference = agent.console(cluster.endpoint()).run("snapshot", "diff", latest.toString());
+        require(5, difference.status() == 0 && difference.output().isEmpty(), "snapshot diff reports " + difference.output());
+        Path fresh = work.resolve("fresh.db");
+        cluster.save(fresh);
+        Program.Result drill = agent.consoleElsewhere().run("snapshot", "drill", fresh.toString());
+        require(5, drill.status() == 0, "the drill of a new snapshot fails: " + drill.output() + drill.errorText());
+    }
+
+    /** Rule 6, while the agent is stopped. Damages the newest snapshot, if its series has an older one. */
+    void judgeTruncatedSnapshot() throws Exception {
+        List<SnapshotName> snapshots = Series.among(destination.names()).getLast().snapshots();
+        if (snapshots.size() < 2) {
+            return;
+        }
+        String name = snapshots.getLast().text();
+        destination.truncate(name);
+        Program.Result verify = agent.consoleElsewhere().run("snapshot", "verify", destination.location());
+        require(6, verify.status() != 0 && verify.errorText().contains(name), "verify does not name " + name + ": " + verify.errorText());
+        Path copy = work.resolve("from-older.db");
+        Program.Result copied = agent.consoleElsewhere().run("snapshot", "copy", destination.location(), copy.toString());
+        require(6, copied.status() == 0, copied.errorText());
+        require(6, digest(new SnapshotFile(copy)) == cluster.timeline().current().digest(), "the older snapshot leads to other keys");
     }
 
     /** Rule 2. Returns whether {@code status} passes, and the backup has the present state of the cluster. */

@@ -40,6 +40,10 @@ final class BackupRun implements AutoCloseable {
     /** Returns the number of points that were compared. */
     int run() throws Exception {
         cluster.change(5);
+        if (scenario.raisedBy() > 0) {
+            restoreRaised(scenario.raisedBy());
+            cluster.change(random.nextInt(3));
+        }
         cluster.save(directory.resolve("early.db"));
         agent.start(cluster.endpoint());
         rules.judgeCatchUp();
@@ -54,16 +58,22 @@ final class BackupRun implements AutoCloseable {
             pause();
             rules.judgeStatus();
             rules.judgeRetention();
-        }
-        transcript.add(
+ rules.judgeGaps();
+ }
+ transcript.add(
                 "the faults end at revision " + cluster.timeline().current().revision());
         apply(Event.FAULTS_END);
         cluster.change(2);
         rules.judgeCatchUp();
         agent.close();
         rules.judgeRetention();
+        rules.judgeGaps();
         int points = rules.judgePoints();
-        restoreLatestWithEtcdutl();
+        Path latest = directory.resolve("latest.db");
+        agent.consoleElsewhere().succeeds("snapshot", "copy", destination.location(), latest.toString());
+        rules.judgeDifferences(latest);
+        restoreLatestWithEtcdutl(latest);
+        rules.judgeTruncatedSnapshot();
         return points;
     }
 
@@ -74,11 +84,18 @@ final class BackupRun implements AutoCloseable {
     private void apply(Event event) throws Exception {
         switch (event) {
             case HUGE_DELETE -> cluster.deleteHugePrefix();
-            case COMPACTION -> cluster.compact();
+            case COMPACTION -> {
+ rules.allowGap();
+ cluster.compact();
+ }
             case USER_CHANGE -> cluster.addUser();
             case RESTORE_BY_QUORATE -> restoreByQuorate();
             case RESTORE_BY_ETCDUTL -> restoreByEtcdutl();
-            case SECOND_CLUSTER -> followSecondCluster();
+            case RESTORE_RAISED -> {
+ rules.allowGap();
+ restoreRaised(1_000_000_000);
+ }
+ case SECOND_CLUSTER -> followSecondCluster();
             case CLOCK_BACK -> setClock(Duration.ofMinutes(-10));
             case CLOCK_AHEAD -> setClock(Duration.ofDays(2));
             case AGENT_STOPPED -> {
@@ -119,7 +136,8 @@ final class BackupRun implements AutoCloseable {
                 .run("snapshot", "restore", destination.location(), "--rev=" + revision);
         transcript.add("restore of revision " + revision + ": " + restore.errorText());
         if (restore.status() == 0) {
-            cluster.restartWith(data);
+            rules.allowGap();
+ cluster.restartWith(data);
         }
     }
 
@@ -129,9 +147,19 @@ final class BackupRun implements AutoCloseable {
         cluster.lockUntil(0);
         long revision = cluster.timeline().current().revision();
         pause();
-        cluster.restoreWithEtcdutl(directory.resolve("early.db"));
+        rules.allowGap();
+ cluster.restoreWithEtcdutl(directory.resolve("early.db"));
         cluster.change(2);
         cluster.lockUntil(random.nextInt(4) > 0 ? revision : 0);
+    }
+
+    /** As after a disaster: the snapshot is a little older than the cluster. */
+    private void restoreRaised(long amount) throws Exception {
+        Path snapshot = directory.resolve("to-raise.db");
+        Timeline.State saved = cluster.timeline().current();
+        cluster.save(snapshot);
+        cluster.change(2);
+        cluster.restoreRaised(snapshot, saved, amount);
     }
 
     /** Its agent starts while ours is stopped. The rules notice if it saves anything. */
@@ -162,10 +190,9 @@ final class BackupRun implements AutoCloseable {
     }
 
     /** The other points are read with Quorate's reader. This one is read by etcdutl, etcd and jetcd. */
-    private void restoreLatestWithEtcdutl() throws Exception {
+    private void restoreLatestWithEtcdutl(Path file) throws Exception {
         Timeline.State expected = cluster.timeline().current();
-        Path file = directory.resolve("latest.db");
-        agent.consoleElsewhere().succeeds("snapshot", "copy", destination.location(), file.toString());
+        
         cluster.restoreWithEtcdutl(file);
         BackupRules.require(
                 1,

@@ -1,6 +1,10 @@
 package dev.quorate.feature.rescue.backups;
 
+import java.util.Arrays;
+import java.util.Set;
+import java.util.stream.Stream;
 import dev.quorate.feature.rescue.backups.BackupScenario.Event;
+import dev.quorate.feature.rescue.backups.BackupScenario.Layer;
 import dev.quorate.testing.S3Server;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,24 +20,33 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A prefix in a real S3 server. A proxy in front of the server delays or refuses requests, and counts them. */
+/** A prefix in a real S3 server. A proxy in front of the server delays or refuses requests, and counts them. Like a key that is limited to one bucket, it never lets a bucket be created. */
 final class BucketDestination implements Destination {
 
     private static final Duration DELAY = Duration.ofMillis(300);
-    private static final Pattern REQUEST = Pattern.compile("([A-Z]+) /backups");
+    private static final Pattern REQUEST = Pattern.compile("([A-Z]+) /backups(/? )?");
 
     private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final Map<String, Long> traffic = new ConcurrentSkipListMap<>();
     private final S3Server server;
     private final Path directory;
-    private final String remote;
+    private final String bucket;
+ private final String remote;
+ private final Layer layer;
     private volatile Event fault = Event.FAULTS_END;
 
-    BucketDestination(S3Server server, Path directory) throws IOException {
+    BucketDestination(S3Server server, Path directory, Layer layer) throws IOException {
         this.server = server;
         this.directory = directory;
-        this.remote = "s3:backups/" + directory.getFileName();
-        Files.writeString(directory.resolve("rclone.conf"), S3Server.remotes(listener.getLocalPort()));
+        this.layer = layer;
+        this.bucket = "s3:backups/" + directory.getFileName();
+        this.remote = switch (layer) {
+            case NONE -> bucket;
+            case CRYPT -> "secret:";
+            case COMPRESS -> "compressed:";
+        };
+        Files.writeString(directory.resolve("rclone.conf"), remotes(listener.getLocalPort()));
+        Files.writeString(directory.resolve("direct.conf"), remotes(server.port()));
         Thread.ofVirtual().start(this::accept);
     }
 
@@ -55,8 +68,40 @@ final class BucketDestination implements Destination {
     @Override
     public Path files() {
         Path copy = directory.resolve("copy");
-        server.rclone("sync", remote, copy.toString());
+        rclone("sync", remote, copy.toString());
         return copy;
+    }
+
+    @Override
+    public Set<String> names() {
+        return Set.copyOf(rclone("lsf", remote).lines().toList());
+    }
+
+    @Override
+    public void truncate(String name) throws IOException {
+        String stored = bucket + "/" + storedName(name);
+        Path copy = directory.resolve("truncated");
+        rclone("copyto", stored, copy.toString());
+        byte[] whole = Files.readAllBytes(copy);
+        Files.write(copy, Arrays.copyOf(whole, whole.length / 2));
+        rclone("copyto", copy.toString(), stored);
+    }
+
+    private String storedName(String name) {
+        return switch (layer) {
+            case NONE -> name;
+            case CRYPT -> rclone("backend", "encode", remote, name).strip();
+            case COMPRESS -> rclone("lsf", bucket).lines().filter(stored -> stored.matches(Pattern.quote(name) + "\\.(bin|[\\w-]{11}\\.gz)")).findFirst().orElseThrow();
+        };
+    }
+
+    private String remotes(int port) {
+        return S3Server.remotes(port).replace("s3:backups/encrypted", bucket) + "[compressed]\ntype = compress\nremote = " + bucket + "\n";
+    }
+
+    /** Runs rclone without the proxy. */
+    private String rclone(String... words) {
+        return server.rclone(Stream.concat(Stream.of("--config=" + directory.resolve("direct.conf")), Stream.of(words)).toArray(String[]::new));
     }
 
     private void accept() {
@@ -79,7 +124,7 @@ final class BucketDestination implements Destination {
             for (int length; (length = client.getInputStream().read(buffer)) > 0 && fault != Event.ABSENT; ) {
                 Matcher request =
                         REQUEST.matcher(new String(buffer, 0, Math.min(length, 20), StandardCharsets.ISO_8859_1));
-                if (request.lookingAt() && refuses(request.group(1), client)) {
+                if (request.lookingAt() && refuses(request.group(1), request.group(2) != null, client)) {
                     return;
                 }
                 s3.getOutputStream().write(buffer, 0, length);
@@ -89,13 +134,14 @@ final class BucketDestination implements Destination {
         }
     }
 
-    private boolean refuses(String method, Socket client) throws IOException, InterruptedException {
+    private boolean refuses(String method, boolean wholeBucket, Socket client) throws IOException, InterruptedException {
         traffic.merge(method, 1L, Long::sum);
         if (fault == Event.SLOW) {
             Thread.sleep(DELAY);
         }
         boolean full = fault == Event.FULL && method.equals("PUT");
-        if (!full && !(fault == Event.APPEND_ONLY && method.equals("DELETE"))) {
+        boolean denied = (wholeBucket && method.equals("PUT")) || (fault == Event.APPEND_ONLY && method.equals("DELETE"));
+        if (!full && !denied) {
             return false;
         }
         String body = "<Error><Code>%s</Code><Message>Refused.</Message></Error>"

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.backups;
 
+import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,6 +19,12 @@ interface Destination extends AutoCloseable {
 
     /** A directory that has its files now, whatever fault it has. */
     Path files();
+
+    /** The names of its files now, whatever fault it has. */
+    Set<String> names();
+
+    /** Cuts off the second half of what is stored for the file {@code name}. */
+    void truncate(String name) throws IOException;
 
     @Override
     void close() throws IOException;

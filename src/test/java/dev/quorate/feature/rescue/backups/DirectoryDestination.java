@@ -1,5 +1,8 @@
 package dev.quorate.feature.rescue.backups;
 
+import java.util.Arrays;
+import java.util.Set;
+import dev.quorate.change.snapshot.LocalStorage;
 import dev.quorate.feature.rescue.backups.BackupScenario.Event;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
@@ -64,6 +67,17 @@ final class DirectoryDestination implements Destination {
     @Override
     public Path files() {
         return (fault == Event.ABSENT ? away : parent).resolve("disk/backup");
+    }
+
+    @Override
+    public Set<String> names() {
+        return new LocalStorage(files()).names();
+    }
+
+    @Override
+    public void truncate(String name) throws IOException {
+        byte[] whole = Files.readAllBytes(files().resolve(name));
+        Files.write(files().resolve(name), Arrays.copyOf(whole, whole.length / 2));
     }
 
     private void shell(String command) {

@@ -75,7 +75,7 @@ class GeneratedBackupsIT {
         Files.writeString(transcript.file(), scenario + "\n");
         Path own = Files.createDirectory(directory.resolve("seed-" + seed));
         try (Destination destination = scenario.s3()
-                        ? new BucketDestination(s3(), own)
+                        ? new BucketDestination(s3(), own, scenario.layer())
                         : new DirectoryDestination(own, scenario.needsRoot());
                 var run = new BackupRun(seed, destination, own, transcript)) {
             System.out.printf("backup seed %d passed with %d points: %s%n", seed, run.run(), scenario);

@@ -131,6 +131,15 @@ final class SourceCluster implements AutoCloseable {
         restartWith(data);
     }
 
+    /** @param saved the state that {@code snapshot} has */
+    void restoreRaised(Path snapshot, Timeline.State saved, long amount) throws Exception {
+        Instant begun = Instant.now();
+        history.close();
+        etcd.restoreRaised(snapshot, amount);
+        history = new GeneratedHistory(etcd, random.nextLong());
+        timeline.raised(saved, history.state(), begun);
+    }
+
     void restartWith(Path data) throws Exception {
         Instant begun = Instant.now();
         EtcdServer server = etcd.server(0);

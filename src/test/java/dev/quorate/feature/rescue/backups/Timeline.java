@@ -54,6 +54,12 @@ final class Timeline {
         begin(same.getFirst().state(), begun);
     }
 
+    /** The cluster has been given the keys of {@code earlier}, at a revision that it never had. */
+    void raised(State earlier, GeneratedHistory.State read, Instant begun) {
+        BackupRules.require(1, read.keys().hashCode() == earlier.digest(), "the restore has changed the keys");
+        begin(new State(read.revision(), earlier.digest(), Optional.empty()), begun);
+    }
+
     private void begin(State state, Instant begun) {
         if (!periods.isEmpty()) {
             Period last = periods.removeLast();

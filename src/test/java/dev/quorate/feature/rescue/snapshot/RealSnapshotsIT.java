@@ -19,6 +19,7 @@ import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.format.snapshot.SnapshotSummary;
 import dev.quorate.format.snapshot.TrailingDigest;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.Surface;
@@ -57,8 +58,7 @@ class RealSnapshotsIT {
     @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7})
     void hashesAsEtcdutlRestoresAndRefusesEveryDamagedCopy(String version) throws Exception {
         try (EtcdCluster etcd = EtcdCluster.of(version).start();
-                EtcdClient client = clients.connect(
-                        etcd.settings().withTimeouts(new Timeouts(Duration.ofSeconds(20), Duration.ofSeconds(20))))) {
+                EtcdClient client = connect(etcd)) {
             assertHashes(save(client), 0);
             long deletion = change(client.keys());
             assertHashes(save(client), 0, deletion / 2);
@@ -82,6 +82,34 @@ class RealSnapshotsIT {
             }
             assertDamageIsRefused(Files.readAllBytes(file.path()));
         }
+    }
+
+    /** Such a restore leaves an entry without a key in the history, which no compaction removes. */
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_5, EtcdBinaries.V3_7})
+    void readsTheSnapshotsOfAClusterWhoseRevisionWasRaised(String version) throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(version).start()) {
+            try (EtcdClient client = connect(etcd)) {
+                change(client.keys());
+                etcd.restoreRaised(save(client).path(), 5_000_000_000L);
+            }
+            try (EtcdClient client = connect(etcd)) {
+                assertHashes(save(client), 0);
+                assertDrillPasses(save(client));
+                client.keys().compact(change(client.keys()) - 3, true);
+                SnapshotFile file = save(client);
+
+                assertHashes(file, 0);
+                assertDrillPasses(file);
+                assertThat(SnapshotSummary.of(file).prefixes()).doesNotContain(Bytes.EMPTY);
+                assertThat(Shell.run(directory, List.of(EtcdBinaries.etcdutl(version).toString(), "snapshot", "status", "saved.db", "-w", "json")))
+                        .contains("\"totalKey\":" + file.inspect().status().totalKeys() + ",");
+            }
+        }
+    }
+
+    private EtcdClient connect(EtcdCluster etcd) {
+        return clients.connect(etcd.settings().withTimeouts(new Timeouts(Duration.ofSeconds(20), Duration.ofSeconds(20))));
     }
 
     /** Returns the revision of the last change, which is a deletion. */

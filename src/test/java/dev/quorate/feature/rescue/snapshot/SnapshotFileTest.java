@@ -220,7 +220,7 @@ class SnapshotFileTest {
     void writesEveryFormat() throws IOException {
         SnapshotFile snapshot = of(TinyDatabase.snapshot());
         ViewGolden golden = ViewGolden.of(SnapshotFileTest.class);
-        var newer = new SnapshotStatus(0xc0ffee, 9, 30, 7, 20480, Optional.of(new EtcdVersion(3, 7, 0)));
+        var newer = new SnapshotStatus(0xc0ffee, 9, 30, 7, false, 20480, Optional.of(new EtcdVersion(3, 7, 0)));
 
         golden.check("status", new SnapshotStatusView(snapshot.inspect().status()));
         golden.check("status-since-3.6", new SnapshotStatusView(newer));
