@@ -469,7 +469,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'snapshot copy')
         flags=(--sudo-password-file --sudo-password-env --at --rev)
-        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '1=live' '2=directory')
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '1=live' '2=file')
         ;;
     'snapshot prune')
         flags=(--sudo-password-file --sudo-password-env --keep --within)

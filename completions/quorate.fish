@@ -339,7 +339,7 @@ function __quorate_at # what may stand at a place among the command words
             set -a __quorate_kinds '--sudo-password-file=file' '--sudo-password-env=' '1=directory'
         case 'snapshot copy'
             set -a __quorate_flags --sudo-password-file\t'read the sudo password for the hosts from the first line of this file' --sudo-password-env\t'read the sudo password for the hosts from this environment variable' --at\t'time to restore from a continuous backup, such as 10:42 or \'20m ago\' (default: the latest)' --rev\t'revision to restore from a continuous backup'
-            set -a __quorate_kinds '--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '1=live' '2=directory'
+            set -a __quorate_kinds '--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '1=live' '2=file'
         case 'snapshot prune'
             set -a __quorate_flags --sudo-password-file\t'read the sudo password for the hosts from the first line of this file' --sudo-password-env\t'read the sudo password for the hosts from this environment variable' --keep\t'number of snapshots to keep for each cluster' --within\t'also keep snapshots newer than this, such as 7d'
             set -a __quorate_kinds '--sudo-password-file=file' '--sudo-password-env=' '--keep=' '--within=' '1=directory'

@@ -469,7 +469,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'snapshot copy')
         flags=('--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--at:time to restore from a continuous backup, such as 10:42 or '\''20m ago'\'' (default: the latest)' '--rev:revision to restore from a continuous backup')
-        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '1=live' '2=directory')
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '1=live' '2=file')
         ;;
     'snapshot prune')
         flags=('--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--keep:number of snapshots to keep for each cluster' '--within:also keep snapshots newer than this, such as 7d')

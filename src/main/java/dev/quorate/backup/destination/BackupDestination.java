@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The destination of a continuous backup, as it was when it was opened. Closing it deletes all copies that it made. */
@@ -29,6 +30,7 @@ public final class BackupDestination implements AutoCloseable {
     private final StateDirectory home;
     private final DestinationFiles files;
     private final List<Series> series;
+    private final List<EmptiedSeries> emptied;
 
     /**
      * A snapshot that was made of a destination.
@@ -40,7 +42,9 @@ public final class BackupDestination implements AutoCloseable {
 
     /** @throws OperatorException if {@code storage} cannot be read */
     public BackupDestination(SnapshotStorage storage, StateDirectory home) throws InterruptedException {
-        this.series = Series.among(storage.names());
+        Set<String> names = storage.names();
+        this.series = Series.among(names);
+        this.emptied = EmptiedSeries.among(names);
         this.files = new DestinationFiles(storage, home);
         this.home = home;
         if (series.isEmpty()) {
@@ -81,6 +85,13 @@ public final class BackupDestination implements AutoCloseable {
         }
     }
 
+    /** Whether {@code span} is of a cluster that has lost most of its data after {@code since}. */
+    public boolean isEmptied(Span span, Instant since) {
+        return emptied.stream()
+                .anyMatch(loss -> loss.before().saved().isAfter(since)
+                        && !loss.follows(span.first().series()));
+    }
+
     /** All series, the oldest first. */
     public List<Series> series() {
         return series;
@@ -103,10 +114,14 @@ public final class BackupDestination implements AutoCloseable {
         if (series.size() == 1) {
             return point;
         }
-        return reader(series.get(series.size() - 2))
+        Series earlier = series.reversed().stream()
+                .filter(each -> !emptied.isEmpty() && emptied.getFirst().follows(each.id()))
+                .findFirst()
+                .orElse(series.get(series.size() - 2));
+        return reader(earlier)
                 .end()
                 .map(SeriesEnd::position)
-                .filter(before -> before.revision() > point.revision())
+                .filter(before -> !emptied.isEmpty() || before.revision() > point.revision())
                 .map(before ->
                         point.warning("the cluster had already lost data at this point; the backup also contains "
                                 + RestorePoint.text(before.revision(), before.complete())))
@@ -212,8 +227,8 @@ public final class BackupDestination implements AutoCloseable {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     location() + " does not contain a continuous backup",
-                    "specify a destination that snapshot follow writes to; to use a single snapshot, fetch it"
-                            + " first with snapshot copy");
+                    "specify a destination that snapshot follow writes to; to use a single snapshot, specify one of"
+                            + " the files that this command shows: snapshot list " + Quoting.of(location()));
         }
     }
 

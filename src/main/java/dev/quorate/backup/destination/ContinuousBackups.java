@@ -2,13 +2,13 @@ package dev.quorate.backup.destination;
 
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.SnapshotStorage;
+import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DurationText;
-import dev.quorate.format.snapshot.Packing;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ public record ContinuousBackups(StateDirectory home, Sessions sessions, Snapshot
             return Files.isDirectory(path)
                     && !Series.among(new LocalStorage(path).names()).isEmpty();
         }
-        return word.matches("rclone:.*|[^/:]+:(\\d+:)?(/.*)?") && !word.endsWith(".db") && !Packing.isSuggestedBy(word);
+        return word.matches("rclone:.*|[^/:]+:(\\d+:)?(/.*)?") && !StoredSnapshot.hasUsualEnding(word);
     }
 
     /** @throws OperatorException if it cannot be read */

@@ -34,7 +34,7 @@ public final class DestinationFiles implements AutoCloseable {
     private final SnapshotStorage storage;
     private final Lazy<WorkDirectory> work;
     private final Map<StoredChangeFile, Path> folders = new HashMap<>();
- private final Map<String, String> damaged = new HashMap<>();
+    private final Map<String, String> damaged = new HashMap<>();
 
     public DestinationFiles(SnapshotStorage storage, StateDirectory home) {
         this.storage = storage;
@@ -124,7 +124,8 @@ public final class DestinationFiles implements AutoCloseable {
         }
         ChangeFileSummary read = ChangeFileReader.read(joined, file.name().text(), batches);
         String next = file.name().piece(size);
-        if (!damaged.containsKey(next) && (size >= file.pieces().getLast() || read.damage().isPresent())) {
+        if (!damaged.containsKey(next)
+                && (size >= file.pieces().getLast() || read.damage().isPresent())) {
             return read;
         }
         return new ChangeFileSummary(

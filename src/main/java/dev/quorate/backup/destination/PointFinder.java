@@ -20,6 +20,10 @@ final class PointFinder {
     private final Series series;
     private Optional<ChangeHeader> header = Optional.empty();
     private long revision;
+
+    /** The last revision that may have been made by the requested time, for all that the backup knows. */
+    private long lastUndated;
+
     private Instant known = Instant.EPOCH;
     private Optional<SavedRevision> next = Optional.empty();
 
@@ -56,11 +60,12 @@ final class PointFinder {
         return exact || next.isEmpty()
                 ? point
                 : point.warning(
-                        ("the backup agent received no changes between %s and %s, so changes made in that time are"
-                                        + " not included; use --rev to select one of them")
+                        "the backup did not record the times of the changes between %s and %s, so none of them is included; to include some, use --rev with a revision from %d to %d"
                                 .formatted(
                                         PointInTime.text(known),
-                                        PointInTime.text(next.get().seen())));
+                                        PointInTime.text(next.get().seen()),
+                                        next.get().revision(),
+                                        lastUndated));
     }
 
     /** Empty if the series ends before {@code wanted}. */
@@ -99,6 +104,10 @@ final class PointFinder {
                 } else if (next.isEmpty()) {
                     next = Optional.of(saved);
                     reach(revision, saved.notBefore());
+                }
+                if (next.filter(first -> !saved.notBefore().isAfter(first.notBefore()))
+                        .isPresent()) {
+                    lastUndated = saved.revision();
                 }
             }
             if (next.isEmpty()) {

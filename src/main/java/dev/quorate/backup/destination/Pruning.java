@@ -1,5 +1,6 @@
 package dev.quorate.backup.destination;
 
+import dev.quorate.backup.snapshot.DataLoss;
 import dev.quorate.backup.snapshot.Retention;
 import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.backup.snapshot.StoredSnapshot;
@@ -18,22 +19,27 @@ import java.util.stream.Stream;
  *
  * @param changes names of files and pieces
  * @param incomplete names of the files of snapshots whose upload or deletion was interrupted
- * @param checks names of the files with the self-check results of the deleted snapshots
+ * @param checks names of the files with the self-check results of the deleted snapshots, and of outdated markers
+ * @param markers names of the files to create first; see {@link EmptiedSeries}
  */
 public record Pruning(
         SnapshotStorage storage,
         List<StoredSnapshot> snapshots,
         List<String> changes,
         List<String> incomplete,
-        List<String> checks) {
+        List<String> checks,
+        List<String> markers) {
 
     /** @param candidates the snapshots that may be deleted, the newest first */
     public static Pruning of(SnapshotStorage storage, List<StoredSnapshot> candidates, Retention retention, Instant now)
             throws InterruptedException {
         Set<String> names = storage.names();
+        List<DataLoss> losses = DataLoss.among(candidates.stream()
+                .filter(snapshot -> SnapshotName.parse(snapshot.name()).isEmpty())
+                .toList());
         Set<SnapshotName> needed = new RetainedSpan(retention.age(), retention.age())
                 .needed(Series.among(names), completeAmong(candidates), now);
-        return of(storage, names, without(needed, retention.expired(candidates, now)), List.of());
+        return of(storage, names, without(needed, retention.expired(candidates, losses, now)), List.of());
     }
 
     /** What a backup agent deletes. It does not touch the snapshots that others have put into the destination. */
@@ -54,7 +60,11 @@ public record Pruning(
                 .flatMap(snapshot -> Stream.of(snapshot.text(), snapshot.text() + ".json"))
                 .filter(names::contains)
                 .toList();
-        return of(storage, names, without(span.needed(all, complete, now), retention.expired(own, now)), incomplete);
+        return of(
+                storage,
+                names,
+                without(span.needed(all, complete, now), retention.expired(own, List.of(), now)),
+                incomplete);
     }
 
     private static Predicate<SnapshotName> completeAmong(List<StoredSnapshot> snapshots) {
@@ -80,8 +90,12 @@ public record Pruning(
             String current = before.getLast().snapshots().getLast().text();
             expired.removeIf(snapshot -> snapshot.name().equals(current)); // whatever the clock said when it was saved
         }
+        List<EmptiedSeries> emptied = EmptiedSeries.among(existing);
+        expired.removeIf(snapshot -> SnapshotName.parse(snapshot.name())
+                .filter(name -> emptied.stream().anyMatch(series -> series.follows(name.series())))
+                .isPresent());
         if (expired.isEmpty() && incomplete.isEmpty()) {
-            return new Pruning(storage, List.of(), List.of(), List.of(), List.of());
+            return new Pruning(storage, List.of(), List.of(), List.of(), List.of(), List.of());
         }
         List<String> deleted = Stream.concat(expired.stream().map(StoredSnapshot::name), incomplete.stream())
                 .toList();
@@ -94,12 +108,26 @@ public record Pruning(
                 .flatMap(file -> file.parts().stream())
                 .filter(names::contains)
                 .toList();
-        List<String> checks = deleted.stream()
+        List<String> markers = emptied.stream().map(EmptiedSeries::marker).toList();
+        return new Pruning(
+                storage,
+                expired,
+                changes,
+                incomplete,
+                unusedRecords(names, deleted, markers),
+                markers.stream().filter(name -> !names.contains(name)).toList());
+    }
+
+    private static List<String> unusedRecords(Set<String> names, List<String> deleted, List<String> markers) {
+        Stream<String> outdated = names.stream()
+                .filter(name -> name.endsWith(EmptiedSeries.SUFFIX) && !markers.contains(name))
+                .filter(name -> SnapshotName.parse(name.replace(EmptiedSeries.SUFFIX, ""))
+                        .isPresent());
+        Stream<String> checks = deleted.stream()
                 .flatMap(name -> SnapshotName.parse(name).stream())
                 .flatMap(snapshot -> Stream.of(SelfCheckResult.values()).map(result -> result.fileName(snapshot)))
-                .filter(names::contains)
-                .toList();
-        return new Pruning(storage, expired, changes, incomplete, checks);
+                .filter(names::contains);
+        return Stream.concat(checks, outdated).toList();
     }
 
     private static List<StoredChangeFile> unused(Series series) {
@@ -127,6 +155,9 @@ public record Pruning(
 
     /** Snapshots go first, so that none is left without its changes if this is interrupted. */
     public void apply() throws InterruptedException {
+        for (String marker : markers) {
+            storage.storeEmpty(marker);
+        }
         storage.deleteAll(snapshots);
         storage.delete(
                 Stream.of(incomplete, checks, changes).flatMap(List::stream).toList());

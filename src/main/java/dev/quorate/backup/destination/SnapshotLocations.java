@@ -4,8 +4,10 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ssh.SshSettings;
 import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.backup.schedule.ScheduleStatus;
+import dev.quorate.backup.snapshot.DataLoss;
 import dev.quorate.backup.snapshot.HostStorage;
 import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.backup.snapshot.RcloneStorage;
 import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.backup.snapshot.SnapshotStorage;
@@ -16,13 +18,16 @@ import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.node.HostSettings;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,9 +48,49 @@ public record SnapshotLocations(
 
     /** A snapshot and where it is. */
     public record Found(SnapshotStorage storage, StoredSnapshot snapshot) {
+        public static List<Found> all(SnapshotStorage storage, List<StoredSnapshot> snapshots) {
+            return snapshots.stream()
+                    .map(snapshot -> new Found(storage, snapshot))
+                    .toList();
+        }
+
         public String location() {
             return storage.location(snapshot.name());
         }
+    }
+
+    /**
+     * Where a snapshot is copied to.
+     *
+     * @param name empty if it keeps its own
+     */
+    public record Target(SnapshotStorage storage, Optional<String> name) {}
+
+    /**
+     * A word names a file, unless it ends with a slash or a colon, or is a directory that exists. A new name
+     * without a dot is a directory too: scripts rely on its being created, and a bucket has no empty directories.
+     */
+    public Target target(Optional<String> word) throws InterruptedException {
+        String name = word.map(text -> text.substring(nameStart(text))).orElse("");
+        if (!name.contains(".") || Files.isDirectory(Path.of(word.orElseThrow()))) {
+            return new Target(directory(word), Optional.empty());
+        }
+        String parent = word.get().substring(0, nameStart(word.get()));
+        if (!Files.exists(Path.of(word.get())) && REMOTE.matcher(word.get()).matches()) {
+            SnapshotStorage whole = directory(word.get());
+            // The first name after a remote may be that of a bucket, which can have dots.
+            boolean prefix =
+                    whole instanceof RcloneStorage && parent.endsWith(":") && !StoredSnapshot.hasUsualEnding(name);
+            if (prefix || whole.exists()) {
+                return new Target(whole, Optional.empty());
+            }
+        }
+        return new Target(directory(parent.isEmpty() ? "." : parent), Optional.of(name));
+    }
+
+    /** Where the last part of {@code word} begins, after its directory or its host. */
+    private static int nameStart(String word) {
+        return word.lastIndexOf(word.contains("/") ? '/' : ':') + 1;
     }
 
     /** The directory that {@code word} names, else that of the cluster in use on this machine. */
@@ -69,9 +114,7 @@ public record SnapshotLocations(
         }
         if (Files.isRegularFile(Path.of(word))) {
             throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    word + " is a file, not a directory",
-                    "specify a directory; snapshots keep their file names");
+                    ExitCode.INVALID_INPUT, word + " is a file, not a directory", "specify a directory");
         }
         Matcher remote = REMOTE.matcher(word);
         return remote.matches() && !Files.exists(Path.of(word))
@@ -117,28 +160,82 @@ public record SnapshotLocations(
     }
 
     /**
-     * The snapshot that {@code word} names; the newest of a directory if it ends with a slash or a colon.
+     * The snapshot that {@code word} names. If it ends with a slash or a colon, that is the newest one of the directory that is not
+     * of an emptied cluster.
      *
+     * @param notes is told if newer ones are skipped
      * @throws OperatorException if there is none
      */
-    public Found snapshot(String word) throws InterruptedException {
+    public Found snapshot(String word, Consumer<String> notes) throws InterruptedException {
         Path local = Path.of(folder.resolved(word));
         if (Files.isRegularFile(local)) {
             return new Found(
                     new LocalStorage(local.resolveSibling("")),
                     SnapshotFaults.reading(local, () -> StoredSnapshot.of(local)));
         }
-        int start = word.lastIndexOf(word.contains("/") ? '/' : ':') + 1;
-        String name = word.substring(start);
-        SnapshotStorage storage = directory(word.substring(0, start));
-        return storage.newestFirst().stream()
-                .filter(snapshot -> name.isEmpty() || snapshot.name().equals(name))
-                .findFirst()
+        String name = word.substring(nameStart(word));
+        Optional<Found> scheduled =
+                ScheduledSnapshots.isName(word) ? scheduled().named(word) : Optional.empty();
+        if (scheduled.isPresent()) {
+            return scheduled.get();
+        }
+        SnapshotStorage storage = directory(word.substring(0, nameStart(word)));
+        List<StoredSnapshot> all = storage.newestFirst();
+        return (name.isEmpty()
+                        ? newest(storage, all, notes)
+                        : all.stream()
+                                .filter(snapshot -> snapshot.name().equals(name))
+                                .findFirst())
                 .map(snapshot -> new Found(storage, snapshot))
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.ERROR,
                         "there is no complete snapshot at " + storage.location(name),
                         "use snapshot list to see the snapshots in a directory; to copy the newest one, end the"
                                 + " directory name with /"));
+    }
+
+    private Optional<StoredSnapshot> newest(SnapshotStorage storage, List<StoredSnapshot> all, Consumer<String> notes) {
+        Optional<StoredSnapshot> newest =
+                DataLoss.withoutEmptied(all, folder.revisionRecord()).stream().findFirst();
+        if (newest.isPresent() && !newest.get().equals(all.getFirst())) {
+            notes.accept(
+                    "warning: the snapshots after %s are skipped, because the cluster had lost its data by then; to use the newest of them, specify %s"
+                            .formatted(
+                                    newest.get().name(),
+                                    Quoting.of(storage.location(all.getFirst().name()))));
+        }
+        return newest;
+    }
+
+    /** Opens the snapshot that {@code word} names. One on a host or in a bucket is fetched first. */
+    public OpenedSnapshot open(String word) throws InterruptedException {
+        if (Files.exists(Path.of(folder.resolved(word))) || !(isElsewhere(word) || ScheduledSnapshots.isName(word))) {
+            return folder.open(word);
+        }
+        Found found = snapshot(word, _ -> {});
+        return OpenedSnapshot.fetched(found.storage(), found.snapshot(), folder.home());
+    }
+
+    /** A missing file such as {@code 10:42.db} is not taken for one on a host. */
+    private boolean isElsewhere(String word) {
+        Matcher remote = REMOTE.matcher(word);
+        return remote.matches()
+                && (word.startsWith(RcloneStorage.PREFIX)
+                        || remote.group(2).startsWith("/")
+                        || clusters.fileInUse()
+                                .map(ClusterFile::load)
+                                .flatMap(spec -> spec.member(remote.group(1)))
+                                .isPresent());
+    }
+
+    /** Asks the hosts of the cluster in use. */
+    public ScheduledSnapshots scheduled() throws InterruptedException {
+        Optional<ClusterSpec> cluster = clusters.fileInUse()
+                .map(ClusterFile::load)
+                .filter(spec -> spec.service().onHosts());
+        if (cluster.isEmpty() || clusters.hasOtherEndpoints()) {
+            return new ScheduledSnapshots(List.of(), List.of());
+        }
+        return ScheduledSnapshots.of(cluster.get(), name -> member(cluster.get(), name), rclone);
     }
 }

@@ -7,7 +7,6 @@ import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.backup.snapshot.SnapshotManifest;
 import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.backup.snapshot.StoredSnapshot;
-import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DurationText;
@@ -47,7 +46,9 @@ public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Cloc
         if (time.isPresent() && Files.isDirectory(Path.of(word))) {
             return fromDirectory(word, time.get(), notes);
         }
-        OpenedSnapshot opened = backups.locations().folder().open(word);
+        OpenedSnapshot opened = time.isPresent()
+                ? backups.locations().folder().open(word)
+                : backups.locations().open(word);
         try {
             Path stored = opened.file().shown();
             long wanted =
@@ -92,18 +93,8 @@ public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Cloc
         StoredSnapshot last = before.getFirst();
         String name = storage.location(last.name());
         notes.accept(older(name, last.saved(), time));
-        WorkDirectory work = WorkDirectory.in(backups.home());
-        try {
-            OpenedSnapshot opened =
-                    OpenedSnapshot.of(new SnapshotFile(storage.fetch(last.name(), work.path())), backups.home());
-            return new SnapshotPast(name, opened.file(), 0, () -> {
-                opened.close();
-                work.close();
-            });
-        } catch (RuntimeException | InterruptedException e) {
-            work.close();
-            throw e;
-        }
+        OpenedSnapshot opened = OpenedSnapshot.fetched(storage, last, backups.home());
+        return new SnapshotPast(name, opened.file(), 0, opened::close);
     }
 
     /** A snapshot has the history that its member had, so it can show an earlier time than its own. */

@@ -2,6 +2,8 @@ package dev.quorate.backup.snapshot;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.NewFile;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -45,7 +47,13 @@ public record HostStorage(Host host, Path directory) implements SnapshotStorage 
                 .keySet()) {
             fetch(file.getFileName().toString(), local);
         }
-        return new Fetched(local, Map.of()); }
+        return new Fetched(local, Map.of());
+    }
+
+    @Override
+    public boolean exists() throws InterruptedException {
+        return host.run(ShellCommand.reads("test", "-d", directory)).succeeded();
+    }
 
     private void requireDirectory() throws InterruptedException {
         if (host.files().stat(directory).isEmpty()) {
@@ -95,6 +103,11 @@ public record HostStorage(Host host, Path directory) implements SnapshotStorage 
             host.files().makeDirectory(directory, FileAccess.PRIVATE_DIRECTORY);
         }
         host.files().upload(file, directory.resolve(name), FileAccess.PRIVATE);
+    }
+
+    @Override
+    public void storeEmpty(String name) throws InterruptedException {
+        host.files().writeAll(List.of(new NewFile(directory.resolve(name), new byte[0], FileAccess.PRIVATE)));
     }
 
     @Override

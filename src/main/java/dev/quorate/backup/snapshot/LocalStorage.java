@@ -40,11 +40,17 @@ public record LocalStorage(Path directory) implements SnapshotStorage {
     }
 
     @Override
-    public Fetched fetchAll(List<String> names, Path unused) { return new Fetched(directory, Map.of());
+    public Fetched fetchAll(List<String> names, Path unused) {
+        return new Fetched(directory, Map.of());
+    }
+
+    @Override
+    public boolean exists() {
+        return Files.isDirectory(directory);
     }
 
     private void requireDirectory() {
-        if (!Files.isDirectory(directory)) {
+        if (!exists()) {
             throw OperatorException.of(ExitCode.IO, "directory " + directory + " does not exist");
         }
     }
@@ -94,6 +100,15 @@ public record LocalStorage(Path directory) implements SnapshotStorage {
                     Files.copy(file, out);
                 }
             });
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(directory.resolve(name), e);
+        }
+    }
+
+    @Override
+    public void storeEmpty(String name) {
+        try {
+            AtomicFile.write(directory.resolve(name), "");
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(directory.resolve(name), e);
         }

@@ -1,10 +1,13 @@
 package dev.quorate.backup.snapshot;
 
 import dev.quorate.format.snapshot.Packing;
+import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotUnpacker;
 import dev.quorate.session.StateDirectory;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 
 /**
@@ -25,6 +28,30 @@ public record OpenedSnapshot(SnapshotFile file, Optional<WorkDirectory> copy) im
             return new OpenedSnapshot(
                     SnapshotUnpacker.unpack(stored, format.get(), target, SnapshotUnpacker.LIMIT), Optional.of(work));
         } catch (RuntimeException e) {
+            work.close();
+            throw e;
+        }
+    }
+
+    /** A temporary copy of {@code stored}. Messages name the original, and the file has the time of the original. */
+    public static OpenedSnapshot fetched(SnapshotStorage storage, StoredSnapshot stored, StateDirectory home)
+            throws InterruptedException {
+        WorkDirectory work = WorkDirectory.in(home);
+        try {
+            var fetched = new SnapshotFile(
+                    storage.fetch(stored.name(), work.path()), Path.of(storage.location(stored.name())));
+            SnapshotFile plain = Packing.of(fetched)
+                    .map(format -> SnapshotUnpacker.unpack(
+                            fetched, format, work.path().resolve(stored.name() + ".unpacked"), SnapshotUnpacker.LIMIT))
+                    .orElse(fetched);
+            if (!plain.path().startsWith(work.path())) {
+                work.close();
+                return new OpenedSnapshot(plain, Optional.empty());
+            }
+            SnapshotFaults.reading(
+                    plain.path(), () -> Files.setLastModifiedTime(plain.path(), FileTime.from(stored.saved())));
+            return new OpenedSnapshot(plain, Optional.of(work));
+        } catch (RuntimeException | InterruptedException e) {
             work.close();
             throw e;
         }

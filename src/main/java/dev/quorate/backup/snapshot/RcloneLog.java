@@ -24,7 +24,7 @@ final class RcloneLog {
     /** What the remotes crypt and compress say about a file that was cut off or changed. */
     private static final Pattern DAMAGE = Pattern.compile(
             "(?:unexpected EOF|failed to authenticate decrypted block.*|file is too short to be encrypted|file has truncated block header"
-            + "|not an encrypted file.*|gzip: invalid \\w+|flate: corrupt input.*)$");
+                    + "|not an encrypted file.*|gzip: invalid \\w+|flate: corrupt input.*)$");
 
     /** A cause may quote the whole answer of a server. */
     private static final int LONGEST_CAUSE = 500;

@@ -124,9 +124,11 @@ public record RcloneStorage(Host here, String remote, StateDirectory home, Map<S
 
     @Override
     public Path fetch(String name, Path directory) throws InterruptedException {
-        download(command("copyto", path(name), directory.resolve(name))).values().forEach(damage -> {
-            throw OperatorException.of(ExitCode.ERROR, location(name) + " " + damage, "use another snapshot");
-        });
+        download(command("copyto", path(name), directory.resolve(name)))
+                .values()
+                .forEach(damage -> {
+                    throw OperatorException.of(ExitCode.ERROR, location(name) + " " + damage, "use another snapshot");
+                });
         return directory.resolve(name);
     }
 
@@ -136,8 +138,21 @@ public record RcloneStorage(Host here, String remote, StateDirectory home, Map<S
     }
 
     @Override
+    public void storeEmpty(String name) throws InterruptedException {
+        store(new byte[0], name);
+    }
+
+    @Override
     public void delete(String name) throws InterruptedException {
         rclone("deletefile", path(name));
+    }
+
+    /** rclone lists a file as if it were a directory with that one file. */
+    @Override
+    public boolean exists() throws InterruptedException {
+        Set<String> names = names();
+        return names.size() > 1
+                || names.stream().anyMatch(name -> !remote.endsWith("/" + name) && !remote.endsWith(":" + name));
     }
 
     @Override
@@ -202,12 +217,18 @@ public record RcloneStorage(Host here, String remote, StateDirectory home, Map<S
 
     /** Stores a small file, which never reaches the disk of this machine. Gives up soon if the storage is silent. */
     public void store(byte[] content, String name) throws InterruptedException {
-        upload(command -> command.withInput(content), "rcat", SILENCE, "--streaming-upload-cutoff=" + (content.length + 1) + "B", path(name));
+        upload(
+                command -> command.withInput(content),
+                "rcat",
+                SILENCE,
+                "--streaming-upload-cutoff=" + (content.length + 1) + "B",
+                path(name));
     }
 
     /** rclone would first try to create the bucket, which many keys may not do. It gets to do that only if the bucket is missing. */
     private void upload(UnaryOperator<ShellCommand> input, Object... arguments) throws InterruptedException {
-        CommandResult result = attempt(input.apply(withProgram(List.of("RCLONE_S3_NO_CHECK_BUCKET=true", "rclone", "--quiet"), arguments)));
+        CommandResult result = attempt(
+                input.apply(withProgram(List.of("RCLONE_S3_NO_CHECK_BUCKET=true", "rclone", "--quiet"), arguments)));
         boolean create = !result.succeeded() && RcloneLog.lacksBucket(result.errorText());
         succeeded(create ? attempt(input.apply(command(arguments))) : result);
     }

@@ -9,16 +9,24 @@ import java.util.Map;
 
 /**
  * Which snapshots to keep: the newest ones of each cluster, and all that are younger than {@code age}. One with a higher
- * revision than the newest stays too: the cluster has lost data since, and it may be the last copy.
+ * revision than the newest stays too: the cluster has lost data since, and it may be the last copy. The snapshots before and
+ * after such a {@link DataLoss} are counted separately, and the first one after it stays.
  *
  * @param newest how many to keep of each cluster, at least 1
  */
 public record Retention(int newest, Duration age) {
 
+    /** @param losses how many there were before its snapshots */
+    private record Group(List<String> origin, long losses) {}
+
     /** The snapshots to delete. A file without a manifest is kept, because {@code snapshot save} may not have written it. */
     public List<StoredSnapshot> expired(List<StoredSnapshot> newestFirst, Instant now) {
+        return expired(newestFirst, DataLoss.among(newestFirst), now);
+    }
+
+    public List<StoredSnapshot> expired(List<StoredSnapshot> newestFirst, List<DataLoss> losses, Instant now) {
         Map<List<String>, Long> revisions = new HashMap<>();
-        Map<List<String>, Integer> kept = new HashMap<>();
+        Map<Group, Integer> kept = new HashMap<>();
         List<StoredSnapshot> expired = new ArrayList<>();
         for (StoredSnapshot snapshot : newestFirst) {
             if (snapshot.manifest().isEmpty()) {
@@ -27,7 +35,11 @@ public record Retention(int newest, Duration age) {
             boolean young = snapshot.saved().isAfter(now.minus(age));
             boolean ahead =
                     snapshot.revision() > revisions.computeIfAbsent(snapshot.origin(), _ -> snapshot.revision());
-            if (kept.merge(snapshot.origin(), 1, Integer::sum) > newest && !young && !ahead) {
+            boolean evidence = losses.stream().anyMatch(loss -> loss.after().equals(snapshot));
+            var group = new Group(
+                    snapshot.origin(),
+                    losses.stream().filter(loss -> loss.precedes(snapshot)).count());
+            if (kept.merge(group, 1, Integer::sum) > newest && !young && !ahead && !evidence) {
                 expired.add(snapshot);
             }
         }

@@ -3,6 +3,8 @@ package dev.quorate.backup.snapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.session.Sessions;
@@ -41,6 +43,17 @@ public final class SnapshotDirectory {
     /** Empty if no context is in use. */
     public Optional<Path> directory() {
         return sessions.current().cluster().map(name -> home.cluster(name).resolve("snapshots"));
+    }
+
+    public StateDirectory home() {
+        return home;
+    }
+
+    /** When the cluster in use got its present data, if this machine knows. */
+    public Optional<RevisionRecord> revisionRecord() {
+        return sessions.current()
+                .cluster()
+                .flatMap(name -> RevisionRecord.of(new ClusterDirectory(home.cluster(name))));
     }
 
     /** The snapshot that {@code word} names, which must exist. */

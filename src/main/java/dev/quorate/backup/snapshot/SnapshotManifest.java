@@ -46,7 +46,7 @@ public record SnapshotManifest(
         static final ObjectMapper JSON = new ObjectMapper();
     }
 
-    SnapshotManifest withSize(long newSize) {
+    public SnapshotManifest withSize(long newSize) {
         return new SnapshotManifest(
                 saved,
                 cluster,

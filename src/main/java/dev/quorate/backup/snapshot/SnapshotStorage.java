@@ -27,6 +27,9 @@ public interface SnapshotStorage {
      */
     List<StoredSnapshot> snapshots() throws InterruptedException;
 
+    /** Whether the directory exists. In a bucket, it does if it has a file. */
+    boolean exists() throws InterruptedException;
+
     /** The SHA-256 of a whole file in hexadecimal; empty if the file does not exist. */
     Optional<String> sha256(String name) throws InterruptedException;
 
@@ -35,6 +38,9 @@ public interface SnapshotStorage {
 
     /** Copies {@code file} here, and creates the directory if it is missing. */
     void store(Path file, String name) throws InterruptedException;
+
+    /** Creates an empty file in this directory, which must exist. */
+    void storeEmpty(String name) throws InterruptedException;
 
     void delete(String name) throws InterruptedException;
 

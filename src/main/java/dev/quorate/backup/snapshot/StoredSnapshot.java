@@ -37,6 +37,11 @@ public record StoredSnapshot(Path file, Instant saved, long size, Optional<Snaps
                 || (TrailingDigest.within(size) && !CHANGES.matcher(name).matches());
     }
 
+    /** Whether {@code name} ends as that of a plain or compressed snapshot does. */
+    public static boolean hasUsualEnding(String name) {
+        return name.endsWith(".db") || Packing.isSuggestedBy(name);
+    }
+
     /** Whether it is listed. Without a manifest, only its name distinguishes a compressed snapshot from other archives. */
     boolean isListed() {
         return TrailingDigest.within(size)

@@ -8,6 +8,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotSummary;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -86,8 +87,9 @@ public record VerifiedSnapshot(
 
     private static VerifiedSnapshot of(SnapshotFile snapshot, String sha256, SnapshotSummary contents) {
         Path file = snapshot.path();
-        Instant saved = SnapshotFaults.reading(
-                snapshot.shown(), () -> StoredSnapshot.of(snapshot.shown()).saved());
+        Path stored = Files.exists(snapshot.shown()) ? snapshot.shown() : file;
+        Instant saved =
+                SnapshotFaults.reading(stored, () -> StoredSnapshot.of(stored).saved());
         return new VerifiedSnapshot(
                 file,
                 sha256,

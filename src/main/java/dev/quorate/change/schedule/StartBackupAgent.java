@@ -53,9 +53,9 @@ public record StartBackupAgent(WriteBackupAgent files, InstallBackupAgent progra
                     .orThrow();
             throw OperatorException.of(
                     ExitCode.ERROR,
-                    reason,
-                    "check 'journalctl -u " + files.layout().service()
-                            + "' on the host; if authentication is enabled, add --login-file");
+                    reason.replace("this machine", host.name()),
+                    "check 'journalctl -u %s' on %s; --upload requires rclone there, and a cluster with authentication requires --login-file"
+                            .formatted(files.layout().service(), host.name()));
         }
     }
 

@@ -21,7 +21,7 @@ public final class Contents implements BoltDatabase.Visitor {
     private final LiveKeys live = new LiveKeys();
     private final ObjIntConsumer<Slice> liveChanges;
     private boolean hasKeys;
- private boolean raised;
+    private boolean raised;
     private boolean amongKeys;
     private boolean aboutCluster;
     private boolean aboutDatabase;
@@ -83,7 +83,13 @@ public final class Contents implements BoltDatabase.Visitor {
 
     SnapshotStatus status(long size) {
         return new SnapshotStatus(
-                (int) hash.getValue(), revision, entries, live.count(), raised, size, EtcdVersion.parse(storageVersion));
+                (int) hash.getValue(),
+                revision,
+                entries,
+                live.count(),
+                raised,
+                size,
+                EtcdVersion.parse(storageVersion));
     }
 
     /** The cluster version, such as {@code 3.5.0}. etcd has stored it in the database since 3.1. */

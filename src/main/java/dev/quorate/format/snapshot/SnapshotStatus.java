@@ -16,7 +16,13 @@ import java.util.Optional;
  * @param storageVersion version of the storage format; empty before etcd 3.6
  */
 public record SnapshotStatus(
-        int hash, long revision, long entries, long liveKeys, boolean raised, long totalSize, Optional<EtcdVersion> storageVersion) {
+        int hash,
+        long revision,
+        long entries,
+        long liveKeys,
+        boolean raised,
+        long totalSize,
+        Optional<EtcdVersion> storageVersion) {
 
     /** The number of keys, as the etcdutl of the snapshot's own version counts them. */
     public long totalKeys() {

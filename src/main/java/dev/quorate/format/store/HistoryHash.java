@@ -20,7 +20,8 @@ import java.util.zip.CRC32C;
 public record HistoryHash(int hash, long revision, long compactRevision) {
 
     /** etcd hashes the {@linkplain StoredKeys#isRevisionMarker marker} of a raised revision like any other key. */
-    private static final KeyRange WITH_EMPTY_KEY = new KeyRange(Bytes.EMPTY, KeyRange.all().end());
+    private static final KeyRange WITH_EMPTY_KEY =
+            new KeyRange(Bytes.EMPTY, KeyRange.all().end());
 
     /**
      * Hashes {@code database}. Of the entries up to the compaction, only those count that are still current at

@@ -91,7 +91,7 @@ class BackupDestinationTest {
             assertThat(point.warnings())
                     .singleElement()
                     .asString()
-                    .contains("the backup agent received no changes between");
+                    .contains("did not record the times of the changes between", "with a revision from 41 to ");
         }
     }
 

@@ -9,6 +9,7 @@ import dev.quorate.session.StateDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +54,38 @@ class PruningTest {
                             .currentRevision())
                     .isEqualTo(40);
             assertThat(place.verify().problems()).isEmpty();
+        }
+    }
+
+    @Test
+    void aSeriesOfAnEmptiedClusterNeverPushesOutTheOneBeforeIt() throws Exception {
+        written.snapshot(1);
+        Instant series = WrittenDestination.time(100);
+        written.snapshot(
+                new SnapshotName(WrittenDestination.START, 55, WrittenDestination.time(55)),
+                WrittenDestination::revision);
+        var span = new RetainedSpan(Duration.ofMinutes(10), Duration.ofMinutes(10));
+
+        for (long revision = 2; revision < 100; revision += 10) {
+            Instant now = WrittenDestination.time(100 + revision);
+            written.snapshot(new SnapshotName(series, revision, now), WrittenDestination::revision);
+            Pruning.ofAgent(storage(), new Retention(1, Duration.ZERO), span, now)
+                    .apply();
+        }
+
+        assertThat(revisions()).containsExactly(82L, 92L);
+        assertThat(Series.among(storage().names()).getFirst().snapshots())
+                .extracting(SnapshotName::revision)
+                .contains(55L);
+        try (BackupDestination place = open()) {
+            assertThat(place.latest().warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("had already lost data", "revision 60");
+            assertThat(place.survey().spans())
+                    .filteredOn(each -> !place.isEmptied(each, Instant.MIN))
+                    .extracting(Span::lastRevision)
+                    .containsExactly(60L);
         }
     }
 

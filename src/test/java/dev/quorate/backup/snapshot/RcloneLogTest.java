@@ -46,6 +46,20 @@ class RcloneLogTest {
     }
 
     @Test
+    void findsDamagedFilesUnlessSomethingElseHasFailed() {
+        String damaged = """
+                2026/12/29 07:17:59 ERROR : a.db: Failed to copy: failed to open source object: file is too short to be encrypted
+                2026/12/29 07:17:59 ERROR : b.db: Failed to copy: failed to authenticate decrypted block - bad password?
+                2026/12/29 07:17:59 NOTICE: Failed to copy with 2 errors: last error was: failed to authenticate decrypted block - bad password?
+                """;
+
+        assertThat(RcloneLog.damagedFiles(damaged)).containsOnlyKeys("a.db", "b.db");
+        assertThat(RcloneLog.damagedFiles(
+                        "2026/12/29 07:17:58 ERROR : c.db: Failed to copy: connection refused\n" + damaged))
+                .isEmpty();
+    }
+
+    @Test
     void cutsALongCause() {
         assertThat(RcloneLog.cause("Failed to copy: Bad Gateway: <html>" + "<p>a proxy's page</p>\n".repeat(5000)))
                 .startsWith("Bad Gateway: <html>")

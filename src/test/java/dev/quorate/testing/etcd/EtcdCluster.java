@@ -345,12 +345,19 @@ public final class EtcdCluster implements AutoCloseable {
         EtcdServer server = server(0);
         server.kill();
         Files.move(server.dataDirectory(), directory().resolve("before-" + System.nanoTime()));
-        Shell.run(directory(), List.of(
-                EtcdBinaries.etcdutl(EtcdBinaries.V3_5).toString(), "snapshot", "restore", snapshot.toString(),
-                "--bump-revision=" + amount, "--mark-compacted",
-                "--data-dir=" + server.dataDirectory(), "--name=" + server.name(),
-                "--initial-cluster=" + server.name() + "=" + server.peerUrl(),
-                "--initial-advertise-peer-urls=" + server.peerUrl()));
+        Shell.run(
+                directory(),
+                List.of(
+                        EtcdBinaries.etcdutl(EtcdBinaries.V3_5).toString(),
+                        "snapshot",
+                        "restore",
+                        snapshot.toString(),
+                        "--bump-revision=" + amount,
+                        "--mark-compacted",
+                        "--data-dir=" + server.dataDirectory(),
+                        "--name=" + server.name(),
+                        "--initial-cluster=" + server.name() + "=" + server.peerUrl(),
+                        "--initial-advertise-peer-urls=" + server.peerUrl()));
         server.start();
         awaitHealthy();
     }

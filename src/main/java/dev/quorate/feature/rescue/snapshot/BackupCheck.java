@@ -18,9 +18,10 @@ record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Cloc
 
     void verify(Invocation line, String word) throws InterruptedException {
         if (!backups.isPlace(word)) {
-            line.print(backups.locations()
-                    .folder()
-                    .read(word, file -> new VerifiedView(word, file.checkedDigest(), file.inspect())));
+            try (OpenedSnapshot snapshot = backups.locations().open(word)) {
+                line.print(new VerifiedView(
+                        word, snapshot.file().checkedDigest(), snapshot.file().inspect()));
+            }
             return;
         }
         try (BackupDestination place = backups.open(word)) {
@@ -39,7 +40,7 @@ record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Cloc
     void drill(Invocation line, String word) throws InterruptedException {
         if (!backups.isPlace(word)) {
             PointFlags.requireNone(line, word);
-            try (OpenedSnapshot snapshot = backups.locations().folder().open(word)) {
+            try (OpenedSnapshot snapshot = backups.locations().open(word)) {
                 drill(line, snapshot.file());
             }
             return;

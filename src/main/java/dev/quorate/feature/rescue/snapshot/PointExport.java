@@ -6,15 +6,16 @@ import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.PointFlags;
 import dev.quorate.backup.destination.RestorePoint;
 import dev.quorate.backup.destination.SnapshotLocations;
+import dev.quorate.backup.destination.SnapshotName;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.backup.snapshot.SnapshotManifest;
-import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.base.time.PointInTime;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.command.Invocation;
@@ -22,14 +23,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 
 /** Writes a point of a continuous backup as an ordinary snapshot with a manifest. It needs neither a cluster nor a context. */
 record PointExport(ContinuousBackups backups, SnapshotCopier copier, Clock clock) {
 
-    /** Whether {@code snapshot copy} is asked for a point, and not for a stored file. A final slash or colon means the newest file. */
+    /** Whether {@code snapshot copy} is asked for a point, and not for a stored file.  */
     boolean isRequested(Invocation line, String source) throws InterruptedException {
         if (!backups.isPlace(source)) {
             PointFlags.requireNone(line, source);
@@ -38,30 +39,34 @@ record PointExport(ContinuousBackups backups, SnapshotCopier copier, Clock clock
         if (line.given(PointFlags.AT) || line.given(PointFlags.REVISION)) {
             return true;
         }
-        if (source.endsWith("/") || source.endsWith(":")) {
-            return false;
-        }
+
         try (BackupDestination place = backups.open(source)) {
-            return !place.isEmpty();
+            return !place.isEmpty() && !hasLaterSnapshot(source, place);
         } catch (OperatorException _) {
             return false; // It may be a file. If it is not, copying it reports the cause.
         }
     }
 
-    /** @param target a directory, or a file if it ends with {@code .db} */
-    void run(Invocation line, String source, Optional<String> target) throws InterruptedException {
-        Optional<String> file = target.filter(word -> word.endsWith(".db") && !Files.isDirectory(Path.of(word)));
-        int nameStart = file.map(word -> word.lastIndexOf(word.contains("/") ? '/' : ':') + 1)
-                .orElse(0);
-        SnapshotStorage storage = backups.locations()
-                .directory(file.map(word -> nameStart == 0 ? "." : word.substring(0, nameStart))
-                        .or(() -> target));
+    /** A schedule may upload to the destination of a backup agent that has stopped. */
+    private boolean hasLaterSnapshot(String source, BackupDestination place) throws InterruptedException {
+        if (!source.endsWith("/") && !source.endsWith(":")) {
+            return false;
+        }
+        Instant end = place.end().map(found -> found.position().complete()).orElse(Instant.MIN);
+        return backups.locations().directory(source).snapshots().stream()
+                .anyMatch(snapshot -> snapshot.manifest().isPresent()
+                        && SnapshotName.parse(snapshot.name()).isEmpty()
+                        && snapshot.saved().isAfter(end));
+    }
+
+    void run(Invocation line, String source, SnapshotLocations.Target target) throws InterruptedException {
         try (BackupDestination place = backups.open(source);
                 WorkDirectory work = WorkDirectory.in(backups.home())) {
             RestorePoint point = PointFlags.point(line, place, clock);
             point.warnings().forEach(warning -> line.note("warning: " + warning));
-            String name = file.map(word -> word.substring(nameStart)).orElse(point.fileName());
-            String route = "%s, from %s to %s".formatted(point.text(), place.location(), storage.location(name));
+            String name = target.name().orElse(point.fileName());
+            String route = "%s, from %s to %s"
+                    .formatted(point.text(), place.location(), target.storage().location(name));
             if (line.dryRun()) {
                 line.note("would copy " + route);
                 return;
@@ -70,9 +75,12 @@ record PointExport(ContinuousBackups backups, SnapshotCopier copier, Clock clock
             BackupDestination.Rebuilt rebuilt = place.snapshot(point);
             rebuilt.warnings().forEach(warning -> line.note("warning: " + warning + "; an older snapshot is used"));
             StoredSnapshot snapshot =
-                    withManifest(rebuilt.file(), point, work.path().resolve(name));
-            copier.copy(new SnapshotLocations.Found(new LocalStorage(work.path()), snapshot), storage);
-            line.print(new StoredSnapshotsView(storage, List.of(snapshot)));
+                    withManifest(rebuilt.file(), point, work.path().resolve(point.fileName()));
+            if (snapshot.manifest().filter(SnapshotManifest::authentication).isPresent()) {
+                line.note("users, passwords and roles are those of " + PointInTime.text(rebuilt.base()));
+            }
+            line.print(new StoredSnapshotsView(List.of(
+                    copier.copy(new SnapshotLocations.Found(new LocalStorage(work.path()), snapshot), target))));
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.backup.destination.BackupDestination;
 import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.DestinationSurvey;
 import dev.quorate.backup.destination.KnownDestinations;
+import dev.quorate.backup.destination.Span;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
@@ -26,9 +26,10 @@ record RestoreSources(ContinuousBackups backups) {
      * @param snapshot the newest one on this machine
      */
     Optional<LastSnapshot> best(ClusterDirectory cluster, Optional<LastSnapshot> snapshot) {
-        List<LastSnapshot> points = new KnownDestinations(cluster.backups())
-                .all().stream().flatMap(this::ends).toList();
+
         Instant created = RevisionRecord.of(cluster).map(RevisionRecord::time).orElse(Instant.MIN);
+        List<LastSnapshot> points = new KnownDestinations(cluster.backups())
+                .all().stream().flatMap(place -> ends(place, created)).toList();
         List<LastSnapshot> all =
                 Stream.concat(points.stream(), snapshot.stream()).toList();
         Optional<LastSnapshot> newest = all.stream().max(Comparator.comparing(LastSnapshot::saved));
@@ -40,20 +41,35 @@ record RestoreSources(ContinuousBackups backups) {
                 .or(() -> newest);
     }
 
-    /** The end of each span. A place that cannot be read has none, and {@code status} says why. */
-    private Stream<LastSnapshot> ends(String place) {
+    /** The end of each span. A destination that cannot be read has none, and {@code status} says why. */
+    private Stream<LastSnapshot> ends(String place, Instant created) {
         try {
-            DestinationSurvey survey = backups.quickly(place, BackupDestination::survey);
-            return survey.spans().stream().map(span -> {
-                boolean latest = survey.problems().isEmpty()
-                        && span.equals(survey.spans().getLast());
-                String words = Quoting.of(place) + (latest ? "" : " --rev " + span.lastRevision());
-                return new LastSnapshot(Path.of(place), span.to(), span.lastRevision(), Optional.of(words));
+            return backups.quickly(place, opened -> {
+                DestinationSurvey survey = opened.survey();
+                return survey.spans().stream()
+                        .filter(span -> !opened.isEmptied(span, created))
+                        .map(span -> end(place, survey, span));
             });
         } catch (InterruptedException e) {
             throw new Interruption(e);
         } catch (OperatorException e) {
             return Stream.empty();
         }
+    }
+
+    /** A revision means the newest series that has it, so an earlier span whose last revision occurs again is chosen by its time. */
+    private static LastSnapshot end(String place, DestinationSurvey survey, Span span) {
+        List<Span> later = survey.spans()
+                .subList(survey.spans().indexOf(span) + 1, survey.spans().size());
+        boolean repeated = later.stream()
+                .anyMatch(other ->
+                        other.firstRevision() <= span.lastRevision() && span.lastRevision() <= other.lastRevision());
+        String choice = repeated ? " --at " + span.to() : " --rev " + span.lastRevision();
+        boolean latest = survey.problems().isEmpty() && later.isEmpty();
+        return new LastSnapshot(
+                Path.of(place),
+                span.to(),
+                span.lastRevision(),
+                Optional.of(Quoting.of(place) + (latest ? "" : choice)));
     }
 }

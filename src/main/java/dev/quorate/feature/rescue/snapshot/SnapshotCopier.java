@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.snapshot;
 import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
+import dev.quorate.backup.snapshot.SnapshotCompression;
 import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.backup.snapshot.WorkDirectory;
@@ -10,8 +11,12 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.format.snapshot.Packing;
+import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.session.StateDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -23,29 +28,81 @@ import java.util.stream.Collectors;
 record SnapshotCopier(StateDirectory home) {
 
     /**
-     * Does not copy the snapshot again if {@code target} has it already.
+     * Does not copy the snapshot again if {@code target} has it already. Under a new name, it is compressed or unpacked as that name says.
      *
+     * @return the copy
      * @throws OperatorException if it is damaged, or {@code target} has a different file of that name
      */
-    void copy(SnapshotLocations.Found source, SnapshotStorage target) throws InterruptedException {
+    SnapshotLocations.Found copy(SnapshotLocations.Found source, SnapshotLocations.Target target)
+            throws InterruptedException {
         StoredSnapshot snapshot = source.snapshot();
-        try (WorkDirectory work = WorkDirectory.in(home)) {
-            Path file = source.storage().fetch(snapshot.name(), work.path());
-            String digest = verified(file, source.location(), "choose another snapshot; nothing was copied");
-            Optional<String> present = target.sha256(snapshot.name());
-            if (present.isEmpty()) {
-                target.store(file, snapshot.name());
-            } else if (!present.get().equals(LocalStorage.sha256Of(file))) {
-                throw OperatorException.of(
-                        ExitCode.ERROR,
-                        target.location(snapshot.name()) + " already exists with different content",
-                        "choose another directory; a snapshot is never overwritten");
+        String name = target.name().orElse(snapshot.name());
+        try (WorkDirectory work = WorkDirectory.in(home);
+                WorkDirectory converted = WorkDirectory.in(home)) {
+            Path fetched = source.storage().fetch(snapshot.name(), work.path());
+            String digest = verified(fetched, source.location(), "choose another snapshot; nothing was copied");
+            Path file = ending(name).equals(ending(snapshot.name()))
+                    ? fetched
+                    : converted(fetched, converted.path().resolve(name));
+            store(file, target.storage(), name);
+            long size = SnapshotFaults.reading(file, () -> Files.size(file));
+            var copy = new StoredSnapshot(
+                    Path.of(name),
+                    snapshot.saved(),
+                    size,
+                    snapshot.manifest()
+                            .filter(manifest -> manifest.sha256().equals(digest))
+                            .map(manifest -> manifest.withSize(size)));
+            if (copy.manifest().isPresent()) {
+                Path manifest = converted.path().resolve(copy.manifestName());
+                SnapshotFaults.reading(
+                        manifest,
+                        () -> Files.writeString(
+                                manifest, copy.manifest().orElseThrow().json()));
+                target.storage()
+                        .store(
+                                file.equals(fetched)
+                                        ? source.storage().fetch(snapshot.manifestName(), work.path())
+                                        : manifest,
+                                copy.manifestName());
             }
-            if (snapshot.manifest()
-                    .filter(manifest -> manifest.sha256().equals(digest))
-                    .isPresent()) {
-                target.store(source.storage().fetch(snapshot.manifestName(), work.path()), snapshot.manifestName());
+            return new SnapshotLocations.Found(target.storage(), copy);
+        }
+    }
+
+    /** The suffix of a compressed file or an archive; empty for any other name. */
+    private static String ending(String name) {
+        return Packing.isSuggestedBy(name) ? name.substring(name.lastIndexOf('.')) : "";
+    }
+
+    private Path converted(Path file, Path result) {
+        String ending = ending(result.toString());
+        if (!ending.isEmpty() && !ending.equals(SnapshotCompression.SUFFIX)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "cannot write a snapshot as a " + ending + " file",
+                    "use a name that ends with .db or .db.gz");
+        }
+        try (OpenedSnapshot opened = OpenedSnapshot.of(new SnapshotFile(file), home)) {
+            if (ending.isEmpty()) {
+                return opened.copy().isPresent() ? Files.move(opened.file().path(), result) : file;
             }
+            SnapshotCompression.compress(opened.file().path(), result);
+            return result;
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(result, e);
+        }
+    }
+
+    private static void store(Path file, SnapshotStorage target, String name) throws InterruptedException {
+        Optional<String> present = target.sha256(name);
+        if (present.isEmpty()) {
+            target.store(file, name);
+        } else if (!present.get().equals(LocalStorage.sha256Of(file))) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    target.location(name) + " already exists with different content",
+                    "choose another name, or end a directory's name with /; a snapshot is never overwritten");
         }
     }
 

@@ -31,6 +31,14 @@ public final class SnapshotDirectoryCommands implements CommandGroup {
             ValueTypes.TEXT.named("directory").completing(CompletionKind.DIRECTORY),
             "DIRECTORY, HOST:DIRECTORY or rclone:REMOTE:PATH (default: the cluster's snapshot"
                     + " directory on this machine)");
+    private static final Argument<Optional<String>> LISTED = Argument.optional(
+            "directory",
+            ValueTypes.TEXT.named("directory").completing(CompletionKind.DIRECTORY),
+            "DIRECTORY, HOST:DIRECTORY or rclone:REMOTE:PATH (default: all known snapshots of the cluster)");
+    private static final Argument<Optional<String>> DESTINATION = Argument.optional(
+            "destination",
+            ValueTypes.TEXT.named("destination").completing(CompletionKind.FILE),
+            "a directory, or a file name with an extension; also after HOST: or rclone:REMOTE: (default: the cluster's snapshot directory on this machine)");
     private static final Argument<String> SOURCE = Argument.required(
             "snapshot",
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
@@ -63,24 +71,25 @@ public final class SnapshotDirectoryCommands implements CommandGroup {
                         .details("""
                                 The manifest is copied too, and no snapshot is overwritten. S3 and other storage require rclone on
                                 this machine, with a remote created by 'rclone config'. From a continuous backup, the command writes
-                                an ordinary snapshot of the selected point to the directory, or to a file whose name ends with .db.
+                                an ordinary snapshot of the latest or the selected point. "Newest" skips the snapshots of a cluster
+                                that had lost its data.
 
                                   snapshot copy etcd1:
-                                  snapshot copy backup.db ops@vault:/srv/etcd
+                                  snapshot copy backup.db ops@vault:/srv/etcd/
                                   snapshot copy rclone:s3:backups/prod/ .
                                   snapshot copy rclone:s3:backups/prod before.db --at 10:42
                                 """)
                         .effect(Effect.WRITES)
                         .onProtected(OnProtected.RUNS)
-                        .arguments(SOURCE, DIRECTORY)
+                        .arguments(SOURCE, DESTINATION)
                         .flags(PointFlags.AT, PointFlags.REVISION)
                         .longRunning()
                         .runs(this::copyFileOrPoint),
                 command("snapshot prune", "Deletes old snapshots, keeping the newest")
                         .details("""
                                 Lists the snapshots to delete, asks for confirmation, and verifies the newest snapshot first. Files
-                                without a manifest are kept. So are snapshots with a higher revision than the newest one, which can
-                                happen after data loss. The changes of a continuous backup are kept as long as a snapshot needs them.
+                                without a manifest are kept. If the cluster has lost data, the snapshots from before the loss are
+                                counted separately. The changes of a continuous backup are kept as long as a snapshot needs them.
 
                                   snapshot prune --keep 10 --within 7d
                                   snapshot prune rclone:s3:backups/prod --within 30d
@@ -95,16 +104,16 @@ public final class SnapshotDirectoryCommands implements CommandGroup {
     private CommandSpec list() {
         return command("snapshot list", "Lists saved snapshots, newest first")
                 .details("""
-                                Shows the state of the cluster at the time of each snapshot. Other commands accept the bare name of a
-                                snapshot in the cluster's directory on this machine. MEMBER: means the directory of that member's
+                                Without a directory, lists the cluster's snapshots on this machine, on its hosts and where the hosts
+                                upload them, with names that recover restore accepts. MEMBER: means the directory of that member's
                                 scheduled snapshots. For a continuous backup, the periods that can be restored and the gaps between
                                 them are listed too.
 
                                   snapshot list etcd1:
                                   snapshot list rclone:s3:backups/prod
                                 """)
-                .arguments(DIRECTORY)
-                .runs(line -> listing.print(line, line.get(DIRECTORY)));
+                .arguments(LISTED)
+                .runs(line -> listing.print(line, line.get(LISTED)));
     }
 
     private static CommandSpec.Builder command(String words, String summary) {
@@ -114,25 +123,26 @@ public final class SnapshotDirectoryCommands implements CommandGroup {
     }
 
     private void copyFileOrPoint(Invocation line) throws InterruptedException {
+        SnapshotLocations.Target target = locations.target(line.get(DESTINATION));
+
         if (points.isRequested(line, line.get(SOURCE))) {
-            points.run(line, line.get(SOURCE), line.get(DIRECTORY));
+            points.run(line, line.get(SOURCE), target);
         } else {
-            copy(line);
+            copy(line, locations.snapshot(line.get(SOURCE), line::note), target);
         }
     }
 
-    private void copy(Invocation line) throws InterruptedException {
-        SnapshotLocations.Found source = locations.snapshot(line.get(SOURCE));
-        SnapshotStorage target = locations.directory(line.get(DIRECTORY));
-        String route =
-                source.location() + " to " + target.location(source.snapshot().name());
+    private void copy(Invocation line, SnapshotLocations.Found source, SnapshotLocations.Target target)
+            throws InterruptedException {
+        String route = source.location() + " to "
+                + target.storage()
+                        .location(target.name().orElse(source.snapshot().name()));
         if (line.dryRun()) {
             line.note("would copy " + route);
             return;
         }
         line.note("copying " + route);
-        copier.copy(source, target);
-        line.print(new StoredSnapshotsView(target, List.of(source.snapshot())));
+        line.print(new StoredSnapshotsView(List.of(copier.copy(source, target))));
     }
 
     private void prune(Invocation line) throws InterruptedException {
@@ -147,6 +157,6 @@ public final class SnapshotDirectoryCommands implements CommandGroup {
         new Confirmation(line).of(new Risk.Disruption("will delete " + pruning.text()));
         copier.verifyNewest(storage, pruning.snapshots());
         pruning.apply();
-        line.print(new StoredSnapshotsView(storage, pruning.snapshots()));
+        line.print(new StoredSnapshotsView(SnapshotLocations.Found.all(storage, pruning.snapshots())));
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.backup.snapshot.DataLoss;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
@@ -12,6 +13,7 @@ import dev.quorate.change.schedule.LocalSchedule;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.RecordWarnings;
+import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.rescue.snapshot.follow.FollowCommands;
@@ -26,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,31 +92,36 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
 
     /** The best data to restore {@code cluster} from, of its snapshots on this machine and its continuous backups. */
     public Optional<LastSnapshot> toRestore(ClusterSpec cluster) {
-        Optional<LastSnapshot> newest = Stream.concat(last(cluster.name()).stream(), lastScheduled(cluster).stream())
-                .max(Comparator.comparing(LastSnapshot::saved));
-        return best(cluster.name(), newest);
+        return best(cluster.name(), new LocalSchedule(Path.of("/"), cluster).snapshots());
     }
 
     /** The same for a context without a cluster file, which cannot have a schedule. */
     public Optional<LastSnapshot> toRestoreContext(String context) {
-        return best(context, last(context));
+        return best(context, List.of());
     }
 
-    private Optional<LastSnapshot> best(String name, Optional<LastSnapshot> newest) {
-        return new RestoreSources(shared.backups())
-                .best(new ClusterDirectory(shared.home().cluster(name)), newest);
-    }
-
-    /** The newest undamaged snapshot that a schedule has saved on this machine. Commands find it only by its whole path. */
-    private Optional<LastSnapshot> lastScheduled(ClusterSpec cluster) {
-        List<StoredSnapshot> snapshots = new LocalSchedule(Path.of("/"), cluster).snapshots();
-        return firstUndamaged(snapshots.stream().sorted(StoredSnapshot.NEWEST_FIRST))
-                .map(found -> new LastSnapshot(
-                        found.file(),
-                        found.saved(),
-                        found.revision(),
-                        Optional.of(Quoting.of(found.file().toString())),
-                        found.skipped()));
+    /**
+     * Without a record of the cluster's revision, the operator has said that the cluster was reset on purpose.
+     *
+     * @param scheduled those that a schedule has saved on this machine; commands find them by their whole path
+     */
+    private Optional<LastSnapshot> best(String name, List<StoredSnapshot> scheduled) {
+        var cluster = new ClusterDirectory(shared.home().cluster(name));
+        List<StoredSnapshot> all = Stream.concat(newestFirst(name), scheduled.stream())
+                .sorted(StoredSnapshot.NEWEST_FIRST)
+                .toList();
+        Optional<RevisionRecord> record = RevisionRecord.of(cluster);
+        Optional<LastSnapshot> newest = firstUndamaged(
+                        (record.isPresent() ? DataLoss.withoutEmptied(all, record) : all).stream())
+                .map(found -> found.file().startsWith(cluster.directory())
+                        ? found
+                        : new LastSnapshot(
+                                found.file(),
+                                found.saved(),
+                                found.revision(),
+                                Optional.of(Quoting.of(found.file().toString())),
+                                found.skipped()));
+        return new RestoreSources(shared.backups()).best(cluster, newest);
     }
 
     /** When the newest snapshot of {@code cluster} on this machine was saved. It is not verified; empty if none can be read. */

@@ -3,23 +3,30 @@ package dev.quorate.feature.rescue.snapshot;
 import dev.quorate.backup.destination.BackupDestination;
 import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.DestinationSurvey;
+import dev.quorate.backup.destination.ScheduledSnapshots;
+import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.destination.Span;
+import dev.quorate.backup.snapshot.DataLoss;
 import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Lists the snapshots of a directory, with the spans of its continuous backup. */
 record SnapshotListing(ContinuousBackups backups) {
 
-    /** Without {@code directory}, also the spans of the known places of the cluster in use. */
+    /** Without {@code directory}, also the scheduled snapshots and the continuous backups of the cluster in use. */
     void print(Invocation line, Optional<String> directory) throws InterruptedException {
         SnapshotStorage storage = backups.locations().directory(directory);
-        List<StoredSnapshot> snapshots = storage.newestFirst();
+        List<SnapshotLocations.Found> snapshots =
+                new ArrayList<>(SnapshotLocations.Found.all(storage, storage.newestFirst()));
         List<String> caption = new ArrayList<>();
         List<Span> spans = List.of();
         try (BackupDestination place = new BackupDestination(storage, backups.home())) {
@@ -29,12 +36,46 @@ record SnapshotListing(ContinuousBackups backups) {
                 caption.addAll(new SpansView(survey).lines(place.location()));
             }
         }
-        for (String known : directory.isEmpty() ? backups.known().all() : List.<String>of()) {
-            if (!known.equals(storage.location(""))) {
-                caption.addAll(spansOf(known));
+        if (directory.isEmpty()) {
+            ScheduledSnapshots scheduled = backups.locations().scheduled();
+            scheduled.problems().forEach(problem -> line.note("warning: " + problem));
+            snapshots.addAll(scheduled.found());
+            snapshots.sort(Comparator.comparing(SnapshotLocations.Found::snapshot, StoredSnapshot.NEWEST_FIRST));
+            for (String known : backups.known().all()) {
+                caption.addAll(known.equals(storage.location("")) ? List.of() : spansOf(known));
             }
         }
-        line.print(new StoredSnapshotsView(storage, snapshots, spans, caption, line.format() == OutputFormat.AUTO));
+        line.print(new StoredSnapshotsView(
+                entries(line, storage, snapshots), spans, caption, line.format() == OutputFormat.AUTO));
+    }
+
+    /** A snapshot outside {@code listed} gets its whole location as its name. */
+    private List<StoredSnapshotsView.Entry> entries(
+            Invocation line, SnapshotStorage listed, List<SnapshotLocations.Found> snapshots)
+            throws InterruptedException {
+        List<StoredSnapshot> all =
+                snapshots.stream().map(SnapshotLocations.Found::snapshot).toList();
+        Optional<RevisionRecord> record = backups.locations().folder().revisionRecord();
+        List<DataLoss> losses = DataLoss.among(all).stream()
+                .filter(loss -> loss.empties(loss.after(), record))
+                .toList();
+        losses.forEach(loss -> line.note("warning: " + loss.text() + "; the last snapshot before this loss is "
+                + loss.before().name()));
+        Set<String> names =
+                all.stream().allMatch(snapshot -> snapshot.manifest().isPresent()) ? Set.of() : listed.names();
+        List<StoredSnapshotsView.Entry> entries = new ArrayList<>();
+        for (SnapshotLocations.Found found : snapshots) {
+            StoredSnapshot snapshot = found.snapshot();
+            boolean inListed = found.storage().equals(listed);
+            String warning = losses.stream().anyMatch(loss -> loss.empties(snapshot, record))
+                    ? "saved after a loss of data"
+                    : "";
+            if (inListed && snapshot.manifest().isEmpty() && names.contains(snapshot.manifestName())) {
+                warning = "does not match its manifest";
+            }
+            entries.add(new StoredSnapshotsView.Entry(found, inListed ? snapshot.name() : found.location(), warning));
+        }
+        return entries;
     }
 
     private List<String> spansOf(String known) throws InterruptedException {

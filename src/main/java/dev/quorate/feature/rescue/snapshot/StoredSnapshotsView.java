@@ -1,10 +1,10 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.destination.SnapshotName;
 import dev.quorate.backup.destination.Span;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.SnapshotManifest;
-import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.snapshot.SnapshotFile;
@@ -21,22 +21,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The snapshots in a directory, newest first.
+ * Saved snapshots, newest first.
  *
  * @param spans of the continuous backup in the directory
  * @param caption lines about continuous backups
  * @param atTerminal whether the snapshots that Quorate saved before a change are marked
  */
-record StoredSnapshotsView(
-        SnapshotStorage storage,
-        List<StoredSnapshot> snapshots,
-        List<Span> spans,
-        List<String> caption,
-        boolean atTerminal)
+record StoredSnapshotsView(List<Entry> entries, List<Span> spans, List<String> caption, boolean atTerminal)
         implements View {
 
-    StoredSnapshotsView(SnapshotStorage storage, List<StoredSnapshot> snapshots) {
-        this(storage, snapshots, List.of(), List.of(), false);
+    /**
+     * @param name that other commands accept for it
+     * @param warning why it should not be restored; empty if nothing is known against it
+     */
+    record Entry(SnapshotLocations.Found found, String name, String warning) {
+        static Entry of(SnapshotLocations.Found found) {
+            return new Entry(found, found.snapshot().name(), "");
+        }
+    }
+
+    StoredSnapshotsView(List<SnapshotLocations.Found> snapshots) {
+        this(snapshots.stream().map(Entry::of).toList(), List.of(), List.of(), false);
     }
 
     /** The names of the snapshots that are saved before an upgrade, a removal, a drill or a repair. */
@@ -47,15 +52,19 @@ record StoredSnapshotsView(
 
     @Override
     public Tree tree() {
-        return Tree.array(snapshots.stream().map(this::tree).toList());
+        return Tree.array(entries.stream().map(this::tree).toList());
     }
 
-    private Tree tree(StoredSnapshot snapshot) {
+    private Tree tree(Entry entry) {
+        StoredSnapshot snapshot = entry.found().snapshot();
         var fields = Tree.fields()
-                .put("file", storage.location(snapshot.name()))
+                .put("file", entry.found().location())
                 .put("saved", snapshot.saved().toString())
                 .put("size", snapshot.size());
-        revision(snapshot).ifPresent(revision -> fields.put("revision", revision));
+        revision(entry.found()).ifPresent(revision -> fields.put("revision", revision));
+        if (!entry.warning().isEmpty()) {
+            fields.put("warning", entry.warning());
+        }
         snapshot.manifest().ifPresent(manifest -> fields.put("manifest", manifest.tree()));
         SnapshotName.parse(snapshot.name())
                 .flatMap(name -> spans.reversed().stream()
@@ -73,7 +82,8 @@ record StoredSnapshotsView(
     @Override
     public Table table() {
         List<String> lines = new ArrayList<>(caption);
-        List<String> own = snapshots.stream()
+        List<String> own = entries.stream()
+                .map(entry -> entry.found().snapshot())
                 .filter(this::isMarked)
                 .map(StoredSnapshot::name)
                 .toList();
@@ -81,7 +91,7 @@ record StoredSnapshotsView(
             String others = own.size() == 1 ? "" : " and " + (own.size() - 1) + " more";
             lines.addFirst("Quorate saved " + own.getFirst() + others + " automatically, before a change.");
         }
-        return Table.leftAligned(COLUMNS, snapshots.stream().map(this::row).toList())
+        return Table.leftAligned(COLUMNS, entries.stream().map(this::row).toList())
                 .withExpendable(
                         spans.isEmpty()
                                 ? List.of("remarks", "member", "cluster")
@@ -90,8 +100,9 @@ record StoredSnapshotsView(
     }
 
     /** Those that are saved before a change have no manifest. On this machine, a few pages of the file tell. */
-    private Optional<Long> revision(StoredSnapshot snapshot) {
-        if (snapshot.manifest().isPresent() || !(storage instanceof LocalStorage)) {
+    private Optional<Long> revision(SnapshotLocations.Found found) {
+        StoredSnapshot snapshot = found.snapshot();
+        if (snapshot.manifest().isPresent() || !(found.storage() instanceof LocalStorage)) {
             return snapshot.manifest().map(SnapshotManifest::revision);
         }
         try {
@@ -101,17 +112,22 @@ record StoredSnapshotsView(
         }
     }
 
-    private List<String> row(StoredSnapshot snapshot) {
+    private List<String> row(Entry entry) {
+        StoredSnapshot snapshot = entry.found().snapshot();
         return List.of(
-                snapshot.name(),
+                entry.name(),
                 snapshot.saved().toString(),
                 snapshot.cluster(),
                 snapshot.manifest().map(SnapshotManifest::member).orElse(""),
-                revision(snapshot).map(String::valueOf).orElse(""),
+                revision(entry.found()).map(String::valueOf).orElse(""),
                 ByteSize.text(snapshot.size()),
-                snapshot.manifest()
-                        .map(StoredSnapshotsView::remarks)
-                        .orElse(isMarked(snapshot) ? "safety snapshot" : "no manifest"));
+                entry.warning().isEmpty() ? remarks(snapshot) : entry.warning());
+    }
+
+    private String remarks(StoredSnapshot snapshot) {
+        return snapshot.manifest()
+                .map(StoredSnapshotsView::remarks)
+                .orElse(isMarked(snapshot) ? "safety snapshot" : "no manifest");
     }
 
     private boolean isMarked(StoredSnapshot snapshot) {

@@ -1,7 +1,11 @@
 #!/bin/sh
 # Prints the names of programs on this host that use etcd, one per line: those connected to its port $1, and the usual ones.
 {
-    ss -Htnp state established "( dport = :$1 )" 2>/dev/null | grep -o '(("[^"]*"' | cut -d'"' -f2
+    ss -Htnp state established "( dport = :$1 )" 2>/dev/null | sed -n 's/.*(("\([^"]*\)",pid=\([0-9]*\).*/\2 \1/p' |
+        while read -r pid name; do
+            # The backup agent notices a recovery by itself.
+            grep -qs quorate-follow- "/proc/$pid/cgroup" || echo "$name"
+        done
     for name in kube-apiserver patroni calico-node cilium-operator vault flanneld; do
         [ -z "$(processes_named "$name")" ] || echo "$name"
     done

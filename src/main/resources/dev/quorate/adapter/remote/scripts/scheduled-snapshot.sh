@@ -25,31 +25,52 @@ ask() { connected "$programs/etcdctl" --dial-timeout 20s "$@"; }
 send() { env "$@" rclone copy --max-depth 1 --size-only --include "$cluster-$member-????????T??????Z.db*" -- . "$upload"; }
 field() { printf '%s\n' "$2" | sed -n "s/^\"$1\" : //p" | tr -d '"'; }
 
-# Of the file names on standard input, prints the snapshots of this member except the newest $1. Never prints $name, even if the
-# clock was set back.
-older() {
+# Of the file names on standard input, prints the snapshots of this member, the oldest first.
+own() {
     while read -r file; do
-        case $file in "$name") ;; "$cluster-$member"-????????T??????Z.db | "$cluster-$member"-????????T??????Z.db.gz) echo "$file" ;; esac
-    done | sort -r | tail -n "+$(($1 + 1))"
+        case $file in "$cluster-$member"-????????T??????Z.db | "$cluster-$member"-????????T??????Z.db.gz) echo "$file" ;; esac
+    done | sort
 }
+
+# Prints the field $1 of the manifest $2; nothing if that cannot be read.
+recorded() { sed -n "s/.*\"$1\":\"\{0,1\}\([0-9TZ:-]*\).*/\1/p" "$2" 2>/dev/null || true; }
+
+# Of the snapshots on standard input, with manifests in $1, prints those that count towards the number to keep. If the revision
+# went down between two, the cluster has lost data. Then all before that stay, and so does the first one after it, which
+# shows the loss even when the revision has risen again. This ends with a restore, which raises the revision a lot.
+counted() {
+    own | while read -r file; do echo "$file $(recorded revision "$1/$file.json")"; done | awk '
+        { names[NR] = $1 }
+        $2 == "" { next }
+        known && $2 < last { lost = NR }
+        known && $2 - last >= 100000000 { lost = 0 }
+        { last = $2 + 0; known = 1 }
+        END {
+            if (lost) print "keeping " names[lost] " and all older snapshots: the cluster had lost data by then" >"/dev/stderr"
+            for (n = lost + 1; n <= NR; n++) print names[n]
+        }' 2>&3
+}
+
+# Of the snapshots on standard input, prints all except the newest $1. Never prints $name, even if the clock was set back.
+older() { grep -vxF -e "$name" | sort -r | tail -n "+$(($1 + 1))"; }
 
 # Whether the snapshot $1 with the manifest $2 may be deleted. One with a higher revision than the member has now stays: the
 # cluster has lost data since, and it may be the last copy.
 expired() {
-    revision=$(printf '%s\n' "$2" | sed -n 's/.*"revision":\([0-9]*\).*/\1/p')
+    revision=$(recorded revision "$2")
     [ -n "$revision" ] || return 1
     if [ "$revision" -gt "$(field Revision "$state")" ]; then
         echo "keeping $1: its revision is higher than that of the cluster"
         return 1
     fi
-    since=$(date -d "$(printf '%s\n' "$2" | sed -n 's/.*"saved":"\([^"]*\)".*/\1/p')" +%s) || return 1
+    since=$(date -d "$(recorded saved "$2")" +%s) || return 1
     [ $(($(date +%s) - since)) -ge "$within" ]
 }
 
 prune() {
     step="delete old snapshots"
-    printf '%s\n' *.db *.db.gz | older "$1" | while read -r old; do
-        if [ -e "./$old.json" ] && expired "$old" "$(cat "./$old.json")"; then rm -- "$old" "$old.json"; fi
+    printf '%s\n' *.db *.db.gz | counted . | older "$1" | while read -r old; do
+        if expired "$old" "./$old.json"; then rm -- "$old" "$old.json"; fi
     done
 }
 
@@ -58,8 +79,11 @@ prune_uploaded() {
     step="delete old snapshots in $upload"
     case $upload in *[:/]) prefix=$upload ;; *) prefix=$upload/ ;; esac
     uploaded=$(rclone lsf --files-only -- "$upload")
-    printf '%s\n' "$uploaded" | older $((keep_uploaded - 1)) | while read -r old; do
-        if [ ! -e "./$old" ] && expired "$old" "$(rclone cat -- "$prefix$old.json")"; then
+    # The copies stay, so that each is downloaded only once. A snapshot whose manifest cannot be read is kept.
+    manifests=${result%/*}/uploaded
+    rclone sync --max-depth 1 --use-server-modtime --include "$cluster-$member-????????T??????Z.db*.json" -- "$upload" "$manifests" || true
+    printf '%s\n' "$uploaded" | counted "$manifests" | older $((keep_uploaded - 1)) | while read -r old; do
+        if [ ! -e "./$old" ] && expired "$old" "$manifests/$old.json"; then
             rclone deletefile -- "$prefix$old"
             rclone deletefile -- "$prefix$old.json"
         fi
@@ -68,7 +92,7 @@ prune_uploaded() {
 
 step="prepare $directory"
 mkdir -p "${result%/*}"
-exec 2>"$result.log"
+exec 2>"$result.log" 3>&1
 trap finish EXIT
 trap 'fail "the service was stopped, or took too long"' TERM
 mkdir -p "$directory"
@@ -109,10 +133,12 @@ if [ "$compress" = true ]; then
 fi
 
 step="write the manifest"
+# A compaction can remove the newest change, which would look like a loss of data.
+newest=$(printf '%s\n' "$(field Revision "$contents")" "$(field Revision "$state")" | sort -n | tail -n 1)
 cat >"./$name.json" <<END
 {"saved":"$saved","cluster":"$cluster","endpoint":"$endpoint","member":"$member",
 "clusterId":"$(printf %x "$(field ClusterID "$state")")","etcdVersion":"$(field Version "$state")","storageVersion":"$(field Version "$contents")",
-"revision":$(field Revision "$contents"),"size":$(stat -c %s "$draft"),"sha256":"$sha256",
+"revision":$newest,"size":$(stat -c %s "$draft"),"sha256":"$sha256",
 "auth":${auth:-false},"alarms":[$alarms]}
 END
 mv "$draft" "./$name"

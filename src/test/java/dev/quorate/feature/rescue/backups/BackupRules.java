@@ -8,11 +8,11 @@ import dev.quorate.backup.destination.BackupDestination;
 import dev.quorate.backup.destination.DestinationSurvey;
 import dev.quorate.backup.destination.RestorePoint;
 import dev.quorate.backup.destination.SelfCheckResult;
+import dev.quorate.backup.destination.Series;
+import dev.quorate.backup.destination.SnapshotName;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.backup.Series;
-import dev.quorate.change.backup.SnapshotName;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.changes.SnapshotHistory;
 import dev.quorate.format.snapshot.SnapshotFile;
@@ -61,8 +61,8 @@ final class BackupRules {
     private final Path work;
     private final List<Saved> saved = new ArrayList<>();
     private final Set<Instant> seenSeries = new TreeSet<>();
- private int clockJumps;
- private int allowedGaps;
+    private int clockJumps;
+    private int allowedGaps;
 
     BackupRules(BackupScenario scenario, SourceCluster cluster, BackupAgent agent, Destination destination, Path work) {
         this.scenario = scenario;
@@ -91,8 +91,13 @@ final class BackupRules {
 
     /** Rule 5. Series are counted as they appear, because a gap is no longer listed once the series before it is pruned. */
     void judgeGaps() {
-        destination.names().stream().flatMap(name -> SnapshotName.parse(name).stream()).forEach(name -> seenSeries.add(name.series()));
-        require(5, seenSeries.size() <= allowedGaps + 1, "%d events can cause a gap, but the series are %s".formatted(allowedGaps, seenSeries));
+        destination.names().stream()
+                .flatMap(name -> SnapshotName.parse(name).stream())
+                .forEach(name -> seenSeries.add(name.series()));
+        require(
+                5,
+                seenSeries.size() <= allowedGaps + 1,
+                "%d events can cause a gap, but the series are %s".formatted(allowedGaps, seenSeries));
     }
 
     /** Rule 5, while the agent is stopped. {@code latest} is the latest point. */
@@ -100,7 +105,10 @@ final class BackupRules {
         List<JsonNode> spans = offered().orElseThrow();
         require(5, spans.size() <= seenSeries.size(), "a series is listed with a gap: " + spans);
         Program.Result difference = agent.console(cluster.endpoint()).run("snapshot", "diff", latest.toString());
-        require(5, difference.status() == 0 && difference.output().isEmpty(), "snapshot diff reports " + difference.output());
+        require(
+                5,
+                difference.status() == 0 && difference.output().isEmpty(),
+                "snapshot diff reports " + difference.output() + difference.errorText());
         Path fresh = work.resolve("fresh.db");
         cluster.save(fresh);
         Program.Result drill = agent.consoleElsewhere().run("snapshot", "drill", fresh.toString());
@@ -109,18 +117,26 @@ final class BackupRules {
 
     /** Rule 6, while the agent is stopped. Damages the newest snapshot, if its series has an older one. */
     void judgeTruncatedSnapshot() throws Exception {
-        List<SnapshotName> snapshots = Series.among(destination.names()).getLast().snapshots();
+        List<SnapshotName> snapshots =
+                Series.among(destination.names()).getLast().snapshots();
         if (snapshots.size() < 2) {
             return;
         }
         String name = snapshots.getLast().text();
         destination.truncate(name);
         Program.Result verify = agent.consoleElsewhere().run("snapshot", "verify", destination.location());
-        require(6, verify.status() != 0 && verify.errorText().contains(name), "verify does not name " + name + ": " + verify.errorText());
+        require(
+                6,
+                verify.status() != 0 && verify.errorText().contains(name),
+                "verify does not name " + name + ": " + verify.errorText());
         Path copy = work.resolve("from-older.db");
-        Program.Result copied = agent.consoleElsewhere().run("snapshot", "copy", destination.location(), copy.toString());
+        Program.Result copied =
+                agent.consoleElsewhere().run("snapshot", "copy", destination.location(), copy.toString());
         require(6, copied.status() == 0, copied.errorText());
-        require(6, digest(new SnapshotFile(copy)) == cluster.timeline().current().digest(), "the older snapshot leads to other keys");
+        require(
+                6,
+                digest(new SnapshotFile(copy)) == cluster.timeline().current().digest(),
+                "the older snapshot leads to other keys");
     }
 
     /** Rule 2. Returns whether {@code status} passes, and the backup has the present state of the cluster. */

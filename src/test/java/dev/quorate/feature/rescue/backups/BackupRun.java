@@ -58,9 +58,9 @@ final class BackupRun implements AutoCloseable {
             pause();
             rules.judgeStatus();
             rules.judgeRetention();
- rules.judgeGaps();
- }
- transcript.add(
+            rules.judgeGaps();
+        }
+        transcript.add(
                 "the faults end at revision " + cluster.timeline().current().revision());
         apply(Event.FAULTS_END);
         cluster.change(2);
@@ -85,17 +85,17 @@ final class BackupRun implements AutoCloseable {
         switch (event) {
             case HUGE_DELETE -> cluster.deleteHugePrefix();
             case COMPACTION -> {
- rules.allowGap();
- cluster.compact();
- }
+                rules.allowGap();
+                cluster.compact();
+            }
             case USER_CHANGE -> cluster.addUser();
             case RESTORE_BY_QUORATE -> restoreByQuorate();
             case RESTORE_BY_ETCDUTL -> restoreByEtcdutl();
             case RESTORE_RAISED -> {
- rules.allowGap();
- restoreRaised(1_000_000_000);
- }
- case SECOND_CLUSTER -> followSecondCluster();
+                rules.allowGap();
+                restoreRaised(1_000_000_000);
+            }
+            case SECOND_CLUSTER -> followSecondCluster();
             case CLOCK_BACK -> setClock(Duration.ofMinutes(-10));
             case CLOCK_AHEAD -> setClock(Duration.ofDays(2));
             case AGENT_STOPPED -> {
@@ -137,7 +137,7 @@ final class BackupRun implements AutoCloseable {
         transcript.add("restore of revision " + revision + ": " + restore.errorText());
         if (restore.status() == 0) {
             rules.allowGap();
- cluster.restartWith(data);
+            cluster.restartWith(data);
         }
     }
 
@@ -148,7 +148,7 @@ final class BackupRun implements AutoCloseable {
         long revision = cluster.timeline().current().revision();
         pause();
         rules.allowGap();
- cluster.restoreWithEtcdutl(directory.resolve("early.db"));
+        cluster.restoreWithEtcdutl(directory.resolve("early.db"));
         cluster.change(2);
         cluster.lockUntil(random.nextInt(4) > 0 ? revision : 0);
     }
@@ -192,7 +192,7 @@ final class BackupRun implements AutoCloseable {
     /** The other points are read with Quorate's reader. This one is read by etcdutl, etcd and jetcd. */
     private void restoreLatestWithEtcdutl(Path file) throws Exception {
         Timeline.State expected = cluster.timeline().current();
-        
+
         cluster.restoreWithEtcdutl(file);
         BackupRules.require(
                 1,

@@ -10,18 +10,30 @@ import java.util.SplittableRandom;
 /**
  * A continuous backup and what happens to it.
  *
-  * @param layer what rclone does to the files on their way to S3
+ * @param layer what rclone does to the files on their way to S3
  * @param raisedBy how far a restore has raised the cluster's revision before the backup begins; 0 for a new cluster
  * @param every the agent's {@code --every}
  * @param keep the agent's {@code --keep}
  */
-public record BackupScenario(String version, boolean s3, Layer layer, long raisedBy, Duration every, int keep, boolean compress, List<Event> events) {
+public record BackupScenario(
+        String version,
+        boolean s3,
+        Layer layer,
+        long raisedBy,
+        Duration every,
+        int keep,
+        boolean compress,
+        List<Event> events) {
 
     private static final List<String> VERSIONS =
             List.of(EtcdBinaries.V3_4, EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7);
 
     /** A remote of rclone in front of the bucket. */
-    enum Layer { NONE, CRYPT, COMPRESS }
+    enum Layer {
+        NONE,
+        CRYPT,
+        COMPRESS
+    }
 
     /** One thing that happens. A fault lasts until {@link #FAULTS_END}, or until another fault of the same part replaces it. */
     enum Event {
@@ -29,7 +41,9 @@ public record BackupScenario(String version, boolean s3, Layer layer, long raise
         COMPACTION,
         USER_CHANGE,
         RESTORE_BY_QUORATE,
-        RESTORE_BY_ETCDUTL, RESTORE_RAISED, SECOND_CLUSTER,
+        RESTORE_BY_ETCDUTL,
+        RESTORE_RAISED,
+        SECOND_CLUSTER,
         CLOCK_BACK,
         CLOCK_AHEAD,
         AGENT_STOPPED,
@@ -61,12 +75,22 @@ public record BackupScenario(String version, boolean s3, Layer layer, long raise
         boolean hourly = random.nextInt(4) == 0;
         int keep = hourly ? 1 : List.of(2, 3, 100).get(random.nextInt(3));
         boolean compress = random.nextInt(4) == 0;
-        long raisedBy = random.nextBoolean() ? List.of(1_000L, 1_000_000_000L, 5_000_000_000L).get(random.nextInt(3)) : 0;
-        Layer layer = s3 ? List.of(Layer.NONE, Layer.CRYPT, Layer.CRYPT, Layer.COMPRESS).get(random.nextInt(4)) : Layer.NONE;
-        events.replaceAll(event -> event == Event.RESTORE_BY_ETCDUTL && random.nextInt(3) == 0 ? Event.RESTORE_RAISED : event);
-        return new BackupScenario(version, s3, layer, raisedBy,
+        long raisedBy = random.nextBoolean()
+                ? List.of(1_000L, 1_000_000_000L, 5_000_000_000L).get(random.nextInt(3))
+                : 0;
+        Layer layer = s3
+                ? List.of(Layer.NONE, Layer.CRYPT, Layer.CRYPT, Layer.COMPRESS).get(random.nextInt(4))
+                : Layer.NONE;
+        events.replaceAll(
+                event -> event == Event.RESTORE_BY_ETCDUTL && random.nextInt(3) == 0 ? Event.RESTORE_RAISED : event);
+        return new BackupScenario(
+                version,
+                s3,
+                layer,
+                raisedBy,
                 hourly ? Duration.ofHours(1) : Duration.ofSeconds(s3 ? 12 : 3),
-                keep, compress,
+                keep,
+                compress,
                 List.copyOf(events));
     }
 

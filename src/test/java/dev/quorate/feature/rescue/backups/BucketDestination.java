@@ -1,8 +1,5 @@
 package dev.quorate.feature.rescue.backups;
 
-import java.util.Arrays;
-import java.util.Set;
-import java.util.stream.Stream;
 import dev.quorate.feature.rescue.backups.BackupScenario.Event;
 import dev.quorate.feature.rescue.backups.BackupScenario.Layer;
 import dev.quorate.testing.S3Server;
@@ -15,10 +12,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A prefix in a real S3 server. A proxy in front of the server delays or refuses requests, and counts them. Like a key that is limited to one bucket, it never lets a bucket be created. */
 final class BucketDestination implements Destination {
@@ -31,8 +31,8 @@ final class BucketDestination implements Destination {
     private final S3Server server;
     private final Path directory;
     private final String bucket;
- private final String remote;
- private final Layer layer;
+    private final String remote;
+    private final Layer layer;
     private volatile Event fault = Event.FAULTS_END;
 
     BucketDestination(S3Server server, Path directory, Layer layer) throws IOException {
@@ -91,17 +91,24 @@ final class BucketDestination implements Destination {
         return switch (layer) {
             case NONE -> name;
             case CRYPT -> rclone("backend", "encode", remote, name).strip();
-            case COMPRESS -> rclone("lsf", bucket).lines().filter(stored -> stored.matches(Pattern.quote(name) + "\\.(bin|[\\w-]{11}\\.gz)")).findFirst().orElseThrow();
+            case COMPRESS ->
+                rclone("lsf", bucket)
+                        .lines()
+                        .filter(stored -> stored.matches(Pattern.quote(name) + "\\.(bin|[\\w-]{11}\\.gz)"))
+                        .findFirst()
+                        .orElseThrow();
         };
     }
 
     private String remotes(int port) {
-        return S3Server.remotes(port).replace("s3:backups/encrypted", bucket) + "[compressed]\ntype = compress\nremote = " + bucket + "\n";
+        return S3Server.remotes(port).replace("s3:backups/encrypted", bucket)
+                + "[compressed]\ntype = compress\nremote = " + bucket + "\n";
     }
 
     /** Runs rclone without the proxy. */
     private String rclone(String... words) {
-        return server.rclone(Stream.concat(Stream.of("--config=" + directory.resolve("direct.conf")), Stream.of(words)).toArray(String[]::new));
+        return server.rclone(Stream.concat(Stream.of("--config=" + directory.resolve("direct.conf")), Stream.of(words))
+                .toArray(String[]::new));
     }
 
     private void accept() {
@@ -134,13 +141,15 @@ final class BucketDestination implements Destination {
         }
     }
 
-    private boolean refuses(String method, boolean wholeBucket, Socket client) throws IOException, InterruptedException {
+    private boolean refuses(String method, boolean wholeBucket, Socket client)
+            throws IOException, InterruptedException {
         traffic.merge(method, 1L, Long::sum);
         if (fault == Event.SLOW) {
             Thread.sleep(DELAY);
         }
         boolean full = fault == Event.FULL && method.equals("PUT");
-        boolean denied = (wholeBucket && method.equals("PUT")) || (fault == Event.APPEND_ONLY && method.equals("DELETE"));
+        boolean denied =
+                (wholeBucket && method.equals("PUT")) || (fault == Event.APPEND_ONLY && method.equals("DELETE"));
         if (!full && !denied) {
             return false;
         }

@@ -1,9 +1,9 @@
 package dev.quorate.feature.rescue.backups;
 
-import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 
 /** Where the backup of a scenario is kept. */
 interface Destination extends AutoCloseable {

@@ -1,15 +1,15 @@
 package dev.quorate.feature.rescue.backups;
 
-import java.util.Arrays;
-import java.util.Set;
-import dev.quorate.change.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.feature.rescue.backups.BackupScenario.Event;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A directory on a disk that can disappear, fill up or refuse deletions. */
 final class DirectoryDestination implements Destination {

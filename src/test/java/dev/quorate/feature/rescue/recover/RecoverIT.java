@@ -129,7 +129,7 @@ class RecoverIT {
     @CsvSource({
         "snapshot list s3://bucket/etcd, rclone config",
         "snapshot save s3://bucket/a.db, upload it with snapshot copy",
-        "recover restore etcd1:/a.db, download it first",
+        "snapshot status etcd1:/a.db, download it first",
         "snapshot list pom.xml, is a file",
         "recover restore a.db --bump-revision=-5, must be between 0",
         "recover force-new-cluster --from etcd1 --without etcd1, remove it from --without",

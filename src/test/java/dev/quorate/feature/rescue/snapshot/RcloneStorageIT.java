@@ -3,10 +3,12 @@ package dev.quorate.feature.rescue.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.Program;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.backup.destination.SnapshotLocations;
+import dev.quorate.backup.destination.WrittenDestination;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.RcloneStorage;
 import dev.quorate.backup.snapshot.SnapshotDirectory;
@@ -18,10 +20,14 @@ import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.TinyDatabase;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.Tools;
+import dev.quorate.testing.etcd.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,17 +52,64 @@ class RcloneStorageIT {
         var original = new SnapshotLocations.Found(new LocalStorage(directory), StoredSnapshot.of(file));
         SnapshotCopier copier = new SnapshotCopier(home);
 
-        copier.copy(original, bucket);
-        copier.copy(original, bucket);
+        var target = new SnapshotLocations.Target(bucket, Optional.empty());
+        copier.copy(original, target);
+        copier.copy(original, target);
         List<StoredSnapshot> listed = bucket.newestFirst();
         copier.copy(
-                new SnapshotLocations.Found(bucket, listed.getFirst()), new LocalStorage(directory.resolve("back")));
+                new SnapshotLocations.Found(bucket, listed.getFirst()),
+                new SnapshotLocations.Target(new LocalStorage(directory.resolve("back")), Optional.empty()));
         bucket.deleteAll(listed);
 
         assertThat(listed).extracting(StoredSnapshot::cluster).containsExactly("prod");
         assertThat(directory.resolve("back/a [1].db")).hasSameBinaryContentAs(file);
         assertThat(directory.resolve("back/a [1].db.json")).exists();
         assertThat(directory.resolve("bucket")).isEmptyDirectory();
+    }
+
+    @Test
+    void behindCryptATruncatedFileIsNamedAndTheOthersAreStillRead() throws Exception {
+        Tools.require("rclone");
+        Path plain = Files.createDirectory(directory.resolve("plain"));
+        var written = new WrittenDestination(plain);
+        written.snapshot(1);
+        written.changes(1, 1, 10, true);
+        String changes = written.changes(2, 10, 20, false).getFileName().toString();
+        String snapshot = written.snapshot(8).getFileName().toString();
+        Path configuration = Files.writeString(
+                directory.resolve("rclone.conf"),
+                "[secret]\ntype = crypt\nremote = %s/bucket\npassword = %s"
+                        .formatted(directory, rclone("obscure", "a passphrase")));
+        rclone("copy", "plain", "secret:");
+        for (String name : List.of(changes, snapshot, snapshot + ".json")) {
+            Path stored = directory.resolve("bucket").resolve(rclone("backend", "encode", "secret:", name));
+            Files.write(stored, Arrays.copyOf(Files.readAllBytes(stored), 100));
+        }
+        Program program = new Program(directory.resolve("home")).with("RCLONE_CONFIG", configuration.toString());
+        Path copy = directory.resolve("copy.db");
+
+        assertThat(program.fails("snapshot", "verify", "rclone:secret:").errorText())
+                .contains(
+                        changes + " is probably truncated",
+                        snapshot + " is probably truncated",
+                        "can be restored is revision 10");
+        assertThat(program.fails("snapshot", "copy", "rclone:secret:", copy.toString())
+                        .errorText())
+                .contains(changes, "--rev 10");
+        assertThat(program.succeeds("snapshot", "copy", "rclone:secret:", copy.toString(), "--rev=9")
+                        .errorText())
+                .contains("an older snapshot is used");
+        assertThat(new SnapshotFile(copy).currentRevision()).isEqualTo(9);
+        assertThat(program.succeeds("snapshot", "list", "rclone:secret:").output())
+                .contains("warning: rclone:secret:" + changes);
+    }
+
+    private String rclone(String... words) {
+        return Shell.run(
+                        directory,
+                        Stream.concat(Stream.of("rclone", "--quiet", "--config=rclone.conf"), Stream.of(words))
+                                .toList())
+                .strip();
     }
 
     @Test

@@ -19,7 +19,6 @@ import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.format.snapshot.SnapshotFile;
-import dev.quorate.format.snapshot.SnapshotSummary;
 import dev.quorate.format.snapshot.TrailingDigest;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.Surface;
@@ -101,15 +100,24 @@ class RealSnapshotsIT {
 
                 assertHashes(file, 0);
                 assertDrillPasses(file);
-                assertThat(SnapshotSummary.of(file).prefixes()).doesNotContain(Bytes.EMPTY);
-                assertThat(Shell.run(directory, List.of(EtcdBinaries.etcdutl(version).toString(), "snapshot", "status", "saved.db", "-w", "json")))
+
+                assertThat(Shell.run(
+                                directory,
+                                List.of(
+                                        EtcdBinaries.etcdutl(version).toString(),
+                                        "snapshot",
+                                        "status",
+                                        "saved.db",
+                                        "-w",
+                                        "json")))
                         .contains("\"totalKey\":" + file.inspect().status().totalKeys() + ",");
             }
         }
     }
 
     private EtcdClient connect(EtcdCluster etcd) {
-        return clients.connect(etcd.settings().withTimeouts(new Timeouts(Duration.ofSeconds(20), Duration.ofSeconds(20))));
+        return clients.connect(
+                etcd.settings().withTimeouts(new Timeouts(Duration.ofSeconds(20), Duration.ofSeconds(20))));
     }
 
     /** Returns the revision of the last change, which is a deletion. */

@@ -3,11 +3,15 @@ package dev.quorate.feature.rescue.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.Program;
+import dev.quorate.backup.snapshot.DataLoss;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.Retention;
 import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.backup.snapshot.SnapshotManifest;
 import dev.quorate.backup.snapshot.StoredSnapshot;
+import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.format.snapshot.Packing;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.TinyDatabase;
 import dev.quorate.session.StateDirectory;
@@ -17,8 +21,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SnapshotDirectoryTest {
 
@@ -26,6 +33,9 @@ class SnapshotDirectoryTest {
 
     @TempDir
     Path directory;
+
+    @TempDir
+    Path home;
 
     @Test
     void listsSnapshotsWithTheManifestsThatBelongToThem() throws Exception {
@@ -66,10 +76,90 @@ class SnapshotDirectoryTest {
     void keepsThoseOfAnotherClusterOfTheSameNameAndThoseFromBeforeALossOfData() throws Exception {
         save("new.db", "prod", 1, "a", 5);
         save("old.db", "prod", 2, "a", 4);
-        save("before-loss.db", "prod", 3, "a", 900);
-        save("other.db", "prod", 4, "b", 3);
+        save("first-after-loss.db", "prod", 3, "a", 3);
+        save("before-loss.db", "prod", 4, "a", 900);
+        save("other.db", "prod", 5, "b", 3);
 
         assertThat(expired(1, Duration.ZERO)).containsExactly("old.db");
+    }
+
+    @Test
+    void anEmptiedClusterPushesNoSnapshotOutUntilItIsRestored() throws Exception {
+        saveEmptiedCluster();
+        assertThat(expired(1, Duration.ZERO)).containsExactly("empty-80.db", "good-60.db");
+        new LocalStorage(directory).deleteAll(new Retention(1, Duration.ZERO).expired(list(), NOON));
+        assertThat(expired(1, Duration.ZERO)).isEmpty();
+
+        save("restored.db", "prod", 0, "a", 1_000_000_090);
+
+        assertThat(expired(1, Duration.ZERO)).containsExactly("empty-90.db", "empty-18.db", "good-71.db");
+    }
+
+    @Test
+    void theNewestSnapshotIsNotThatOfAnEmptiedCluster() throws Exception {
+        saveEmptiedCluster();
+
+        Program.Result copied = run(
+                "snapshot", "copy", directory + "/", home.resolve("backup.db").toString());
+        Program.Result listed = run("snapshot", "list", directory.toString());
+
+        assertThat(StoredSnapshot.of(home.resolve("backup.db")).revision()).isEqualTo(71);
+        assertThat(copied.errorText()).contains("the snapshots after good-71.db are skipped", "empty-90.db");
+        assertThat(listed.output().lines())
+                .filteredOn(line -> line.endsWith("saved after a loss of data"))
+                .hasSize(3)
+                .allMatch(line -> line.startsWith("empty-"));
+        assertThat(listed.errorText()).contains("the revision of prod fell from 71 to 18");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "300, 0, good-71.db", // created before all of them
+        "84, 0, empty-90.db", // built again on purpose
+        "36, 20, good-71.db", // adopted while it was empty
+        "36, 71, empty-90.db" // restored, by an etcd that cannot raise the revision
+    })
+    void aRecordOfThisMachineCanExplainALowerRevision(int hoursAgo, long revision, String newest) throws Exception {
+        saveEmptiedCluster();
+        var record = new RevisionRecord(home, NOON.minus(Duration.ofHours(hoursAgo)), revision);
+
+        assertThat(DataLoss.withoutEmptied(list(), Optional.of(record))
+                        .getFirst()
+                        .name())
+                .isEqualTo(newest);
+    }
+
+    @Test
+    void aCopyIsAFileInTheFormatThatItsNameSays() throws Exception {
+        save("one.db", "prod", 1);
+        Path packed = home.resolve("new/one.db.gz");
+        Path plain = home.resolve("back.snap");
+
+        run("snapshot", "copy", directory + "/", packed.toString());
+        run("snapshot", "copy", packed.toString(), plain.toString());
+        run("snapshot", "copy", plain.toString(), home + "/dated.2026/");
+
+        assertThat(Packing.of(new SnapshotFile(packed))).contains(Packing.GZIP);
+        assertThat(plain).hasSameBinaryContentAs(directory.resolve("one.db"));
+        assertThat(StoredSnapshot.of(home.resolve("dated.2026/back.snap")).cluster())
+                .isEqualTo("prod");
+        assertThat(new Program(home)
+                        .fails("snapshot", "copy", plain.toString(), home + "/one.zip")
+                        .errorText())
+                .contains("cannot write a snapshot as a .zip file");
+    }
+
+    private Program.Result run(String... words) {
+        return new Program(home).succeeds(words);
+    }
+
+    /** The revision of the emptied cluster has passed that of the good snapshots. */
+    private void saveEmptiedCluster() throws IOException {
+        save("good-60.db", "prod", 5, "a", 60);
+        save("good-71.db", "prod", 4, "a", 71);
+        save("empty-18.db", "prod", 3, "a", 18);
+        save("empty-80.db", "prod", 2, "a", 80);
+        save("empty-90.db", "prod", 1, "a", 90);
     }
 
     @Test

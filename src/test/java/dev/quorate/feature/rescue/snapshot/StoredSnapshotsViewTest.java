@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.kernel.output.Table;
@@ -20,10 +21,12 @@ class StoredSnapshotsViewTest {
         List<StoredSnapshot> snapshots = Stream.of("before-3.6.16-20260301T120000Z.db", "before-lunch.db")
                 .map(name -> new StoredSnapshot(directory.resolve(name), Instant.EPOCH, 1, Optional.empty()))
                 .toList();
-        var storage = new LocalStorage(directory);
+        List<SnapshotLocations.Found> found = SnapshotLocations.Found.all(new LocalStorage(directory), snapshots);
 
-        Table shown = new StoredSnapshotsView(storage, snapshots, List.of(), List.of(), true).table();
-        Table piped = new StoredSnapshotsView(storage, snapshots).table();
+        Table shown = new StoredSnapshotsView(
+                        found.stream().map(StoredSnapshotsView.Entry::of).toList(), List.of(), List.of(), true)
+                .table();
+        Table piped = new StoredSnapshotsView(found).table();
 
         assertThat(shown.rows()).map(List::getLast).containsExactly("safety snapshot", "no manifest");
         assertThat(shown.caption()).startsWith("Quorate saved before-3.6.16-20260301T120000Z.db automatically");

@@ -35,7 +35,7 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
         ContinuousBackups backups = shared.backups();
         if (!backups.isPlace(word)) {
             PointFlags.requireNone(line, word);
-            try (OpenedSnapshot opened = backups.locations().folder().open(word)) {
+            try (OpenedSnapshot opened = backups.locations().open(word)) {
                 return ofFile(cluster, opened);
             }
         }
@@ -65,7 +65,7 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
         }
     }
 
-    /** The hosts get an unpacked copy of a compressed snapshot. */
+    /** The hosts get a plain copy of a snapshot that was fetched or unpacked. */
     private static RestoreSource ofFile(KnownCluster cluster, OpenedSnapshot opened) {
         VerifiedSnapshot snapshot = VerifiedSnapshot.ofSnapshotOrDatabase(opened.file());
         if (opened.copy().isEmpty()) {
