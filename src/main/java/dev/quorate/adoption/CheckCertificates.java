@@ -3,10 +3,13 @@ package dev.quorate.adoption;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.adapter.x509.HostRules;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
@@ -14,11 +17,26 @@ import dev.quorate.model.spec.TlsMode;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Checks that a member can run with the certificates on its host, which this machine cannot issue. Keys are not read. */
-public record CheckCertificates(NodeLayout layout, Clock clock) implements CheckStep {
+/** Checks that a member can run with the certificates on its host, which this machine cannot issue. Keys are not read.
+ *
+ * @param peers members that the member must be able to talk to; the first whose certificates can be read is compared
+ * @param newAddress whether clients have never reached the member at its address
+ */
+public record CheckCertificates(NodeLayout layout, Clock clock, List<NodeLayout> peers, boolean newAddress)
+        implements CheckStep {
+
+    public CheckCertificates {
+        peers = List.copyOf(peers);
+    }
+
+    public CheckCertificates(NodeLayout layout, Clock clock) {
+        this(layout, clock, List.of(), false);
+    }
 
     @Override
     public StepLabel label() {
@@ -36,6 +54,10 @@ public record CheckCertificates(NodeLayout layout, Clock clock) implements Check
             if (faults.isEmpty() && authority.isTrusted()) {
                 distrust(authority).ifPresent(faults::add);
             }
+        }
+        if (faults.isEmpty()) {
+            faults.addAll(missingNames(files));
+            otherAuthority().ifPresent(faults::add);
         }
         return faults.isEmpty()
                 ? StepState.done()
@@ -78,5 +100,67 @@ public record CheckCertificates(NodeLayout layout, Clock clock) implements Check
         return FoundCertificate.chainAt(layout.host(), peer)
                 .filter(chain -> chain.anchor(trusted.get().certificates()).isEmpty())
                 .map(_ -> peer + " is not signed by " + authority.nodeFile());
+    }
+
+    /** Clients of a member that keeps its address may know it by another name. Peers always use the advertised one. */
+    private List<String> missingNames(ClusterCertificates files) throws InterruptedException {
+        ClusterSpec spec = layout.spec();
+        Set<String> faults = new LinkedHashSet<>();
+        if (spec.tls().peers().needsCertificate() && spec.members().size() > 1) {
+            faults.addAll(missingName(files.peer(layout.member()), Setting.INITIAL_ADVERTISE_PEER_URLS));
+        }
+        if (spec.tls().clients().needsCertificate() && newAddress) {
+            faults.addAll(missingName(files.server(layout.member()), Setting.ADVERTISE_CLIENT_URLS));
+        }
+        return List.copyOf(faults);
+    }
+
+    private List<String> missingName(ClusterCertificates.Pair pair, Setting urls) throws InterruptedException {
+        List<String> hosts = layout.node().settings().list(urls).stream()
+                .flatMap(url -> FoundUrl.parse(url).stream())
+                .filter(FoundUrl::encrypted)
+                .map(FoundUrl::host)
+                .toList();
+        Optional<Certificate> found = FoundCertificate.at(layout.host(), pair.certificate());
+        if (hosts.isEmpty() || found.isEmpty() || hosts.stream().anyMatch(host -> covers(found.get(), host))) {
+            return List.of();
+        }
+        return List.of("the certificate %s is not valid for %s".formatted(pair.certificate(), hosts.getFirst()));
+    }
+
+    private static boolean covers(Certificate certificate, String host) {
+        return certificate.names().stream().anyMatch(name -> HostRules.covers(name, host));
+    }
+
+    /** A host's certificates can agree with each other and still be those of another cluster. */
+    private Optional<String> otherAuthority() throws InterruptedException {
+        if (layout.spec().tls().peers() != TlsMode.MUTUAL) {
+            return Optional.empty();
+        }
+        for (NodeLayout peer : peers) {
+            try {
+                Optional<String> fault = rejection(layout, peer);
+                return fault.isPresent() ? fault : rejection(peer, layout);
+            } catch (OperatorException unreadable) {
+                // the next one can answer as well
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> rejection(NodeLayout sender, NodeLayout receiver) throws InterruptedException {
+        Path certificate =
+                new ClusterCertificates(sender.spec()).peer(sender.member()).certificate();
+        Path authority = new ClusterCertificates(receiver.spec()).peerAuthority();
+        Optional<CertificateChain> shown = FoundCertificate.chainAt(sender.host(), certificate);
+        Optional<CertificateChain> trusted = FoundCertificate.chainAt(receiver.host(), authority);
+        if (shown.isEmpty()
+                || trusted.isEmpty()
+                || shown.get().anchor(trusted.get().certificates()).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of("the certificate %s of %s is not signed by the CA that %s trusts (%s)"
+                .formatted(
+                        certificate, sender.member().name(), receiver.member().name(), authority));
     }
 }

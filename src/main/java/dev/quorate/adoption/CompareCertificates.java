@@ -32,9 +32,17 @@ import java.util.stream.Stream;
  * Compares the properties of an adopted member's certificates with the cluster file, since there is no CA here that could
  * sign new ones. Keys are not read, only their permissions.
  */
-public record CompareCertificates(NodeLayout layout, Clock clock) implements Step {
+public record CompareCertificates(NodeLayout layout, Clock clock, List<NodeLayout> peers) implements Step {
 
     private static final int OTHERS = 0007;
+
+    public CompareCertificates {
+        peers = List.copyOf(peers);
+    }
+
+    public CompareCertificates(NodeLayout layout, Clock clock) {
+        this(layout, clock, List.of());
+    }
 
     @Override
     public StepLabel label() {
@@ -47,12 +55,16 @@ public record CompareCertificates(NodeLayout layout, Clock clock) implements Ste
             return StepState.done(
                     "not compared, because the container's definition decides which certificates it uses");
         }
-        if (layout.joins() && new CheckCertificates(layout, clock).inspect() instanceof StepState.Blocked blocked) {
+        boolean arrives = layout.joins()
+                || layout.move().filter(move -> !move.formerHosts().isEmpty()).isPresent();
+        if (arrives
+                && new CheckCertificates(layout, clock, peers, true).inspect() instanceof StepState.Blocked blocked) {
             return blocked;
         }
         ClusterCertificates certificates = new ClusterCertificates(layout.spec());
 
         List<String> faults = new ArrayList<>();
+        List<String> exposed = new ArrayList<>();
         Map<Path, CertificateChain> authorities = new HashMap<>();
         for (ClusterAuthority authority : ClusterAuthority.of(layout.spec())) {
             Optional<CertificateChain> found = FoundCertificate.chainAt(layout.host(), authority.nodeFile());
@@ -63,23 +75,30 @@ public record CompareCertificates(NodeLayout layout, Clock clock) implements Ste
         }
         for (CertificateFile file : certificates.filesFor(layout.member())) {
             if (file.secret()) {
-                compareKey(file.target(), faults);
+                compareKey(file.target(), faults, exposed);
             } else {
                 compare(file, certificates, authorities, faults);
             }
         }
+        if (faults.isEmpty() && !exposed.isEmpty()) {
+            // Left to the operator, because other programs may depend on the mode. It must not keep members from
+            // starting.
+            return StepState.leaving("the certificates match the cluster file", exposed);
+        }
+        faults.addAll(exposed);
         return faults.isEmpty()
                 ? StepState.done("the certificates match the cluster file", warnings(certificates))
                 : StepState.needed("the certificates differ from the cluster file", faults);
     }
 
-    private void compareKey(Path key, List<String> faults) throws InterruptedException {
+    private void compareKey(Path key, List<String> faults, List<String> exposed) throws InterruptedException {
         Optional<FileFacts> facts = layout.host().files().stat(key);
         if (facts.isEmpty()) {
             faults.add(key + " is missing");
         } else if ((facts.get().mode() & OTHERS) != 0) {
-            faults.add("%s is readable by all users (mode %04o)"
-                    .formatted(key, facts.get().mode()));
+            exposed.add(
+                    "%s is readable by all users (mode %04o); let only the programs that use it read it, with chown and chmod"
+                            .formatted(key, facts.get().mode()));
         }
     }
 

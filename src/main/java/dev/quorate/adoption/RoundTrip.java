@@ -2,6 +2,7 @@ package dev.quorate.adoption;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterAuthority;
@@ -43,18 +44,23 @@ record RoundTrip(List<FoundMember> members, List<Host> hosts) {
                     unmanageable.isPresent()
                             ? member.withOverrides(member.overrides().unmanaged())
                             : member);
-            if (spec.tls().needsCertificates()
-                    && new CompareCertificates(layout, Clock.systemUTC()).inspect()
-                            instanceof StepState.Needed needed) {
-                needed.changes()
-                        .forEach(change ->
-                                remarks.add(member.name() + ": cluster drift will report that " + change.text()));
+            if (spec.tls().needsCertificates()) {
+                certificateDrift(layout)
+                        .forEach(text -> remarks.add(member.name() + ": cluster drift will report that " + text));
             }
         }
         ownSettings(checked).ifPresent(remarks::add);
         remarks.addAll(otherClusters());
         remarks.addAll(authorityKeys(spec));
         return new Adoption(spec.withMembers(checked), remarks, adoption.complete());
+    }
+
+    private static List<String> certificateDrift(NodeLayout layout) throws InterruptedException {
+        StepState state = new CompareCertificates(layout, Clock.systemUTC()).inspect();
+        if (state instanceof StepState.Needed needed) {
+            return needed.changes().stream().map(Change::text).toList();
+        }
+        return state instanceof StepState.Done done && done.differs() ? done.warnings() : List.of();
     }
 
     private static Optional<String> unmanageable(FoundMember found, NodeLayout layout) {

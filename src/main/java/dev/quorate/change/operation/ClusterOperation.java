@@ -114,6 +114,16 @@ public interface ClusterOperation {
         return false;
     }
 
+    /** Whether {@code member} is meant to run afterwards. If so, a failure reports it when it is down. */
+    default boolean keepsRunning(NodeSpec member) {
+        return true;
+    }
+
+    /** How to get {@code member} back after a failure, as an imperative; empty if starting it is enough. */
+    default Optional<String> wayBack(KnownCluster cluster, NodeSpec member) {
+        return Optional.empty();
+    }
+
     /** Returns {@code failure}, with advice that applies to this operation. */
     default FailureException explained(FailureException failure) {
         return failure;

@@ -57,9 +57,19 @@ public final class OperationRunner {
      * What decides whether a plan may start and go on.
      *
      * @param begin runs when the lock is held
+     * @param down inspects the members if the plan fails
      */
-    private record Control(Optional<LockRequest> lock, Runnable begin, Function<OperationContext, StepGate> gate) {
-        static final Control NONE = new Control(Optional.empty(), () -> {}, _ -> StepGate.OPEN);
+    private record Control(
+            Optional<LockRequest> lock,
+            Runnable begin,
+            Function<OperationContext, StepGate> gate,
+            Optional<DownMembers> down) {
+        static final Control NONE = new Control(Optional.empty(), () -> {}, _ -> StepGate.OPEN, Optional.empty());
+
+        /** The same control, for steps that must pass {@code held} first. */
+        Control behind(ChangeLock held) {
+            return new Control(lock, begin, context -> held.and(gate.apply(context)), down);
+        }
     }
 
     private final ClusterHosts hosts;
@@ -94,7 +104,8 @@ public final class OperationRunner {
     /** Runs {@code operation} under the lock of the cluster, without a plan, a question or progress. */
     public void runSilently(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
         LockRequest lock = new LockRequest(line, cluster, operation.name(), LockKind.CHANGE, tools);
-        Control control = new Control(Optional.of(lock), () -> operation.begin(cluster), _ -> StepGate.OPEN);
+        Control control =
+                new Control(Optional.of(lock), () -> operation.begin(cluster), _ -> StepGate.OPEN, Optional.empty());
         Dialogue none = new Dialogue(PlanListener.NONE, PlanQuestions.NONE);
         try {
             ClusterLock.during(
@@ -118,11 +129,15 @@ public final class OperationRunner {
             throws Exception {
         LockRequest lock = new LockRequest(
                 line, cluster, operation.name(), operation.isRecovery() ? LockKind.RECOVERY : kind, tools);
+        DownMembers down = new DownMembers(cluster, operation, kind);
         try {
             return runOrShow(
-                    line, cluster, operation, new Control(Optional.of(lock), () -> operation.begin(cluster), gate));
+                    line,
+                    cluster,
+                    operation,
+                    new Control(Optional.of(lock), () -> operation.begin(cluster), gate, Optional.of(down)));
         } catch (FailureException e) {
-            throw operation.explained(e);
+            throw down.addedTo(operation.explained(e));
         }
     }
 
@@ -276,11 +291,27 @@ public final class OperationRunner {
                     .require(member -> operation.needs(member, cluster));
             OperationContext context = new OperationContext(
                     cluster, members, survey.fit(), audited, with(clients, cluster), saved, timestamp);
-            return survey.before(() -> runner.run(
-                    plan(operation, context),
-                    audit.and(operator.listener()),
-                    operator.questions(),
-                    lock.and(control.gate().apply(context))));
+            return survey.before(() -> runPlan(
+                    operation, context, audit.and(operator.listener()), operator.questions(), control.behind(lock)));
+        }
+    }
+
+    private PlanReport runPlan(
+            ClusterOperation operation,
+            OperationContext context,
+            PlanListener listener,
+            PlanQuestions questions,
+            Control control) {
+        try {
+            return new PlanRunner(tools.clock(), HOSTS_AT_ONCE)
+                    .run(
+                            plan(operation, context),
+                            control.down().map(listener::and).orElse(listener),
+                            questions,
+                            control.gate().apply(context));
+        } catch (FailureException e) {
+            control.down().ifPresent(down -> down.inspect(context.reached()));
+            throw e;
         }
     }
 

@@ -68,8 +68,11 @@ final class CertificateSteps {
     /** Installs the certificates of a member, or compares them with the cluster file if its host keeps its own. */
     Step install(NodeLayout layout) {
         return cluster.keepsCertificates()
-                ? new CompareCertificates(layout, cluster.tools().clock())
-                : new DistributeCertificates(files(layout), this::awaited);
+                ? new CompareCertificates(
+                        layout,
+                        cluster.tools().clock(),
+                        cluster.currentBut(layout.member().name()))
+                : new DistributeCertificates(files(layout), this::awaited, cluster.reached());
     }
 
     Stage record() {

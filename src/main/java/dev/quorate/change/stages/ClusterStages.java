@@ -183,9 +183,16 @@ public final class ClusterStages {
                 ? Stage.parallel(
                                 reached,
                                 layout -> new CheckCertificates(
-                                        layout, cluster.tools().clock()))
+                                        layout, cluster.tools().clock(), peersOf(layout), false))
                         .onlyIf(spec.tls().needsCertificates())
                 : distributeCertificates();
+    }
+
+    /** The other members whose hosts can be worked on. */
+    private List<NodeLayout> peersOf(NodeLayout layout) {
+        return reached.stream()
+                .filter(other -> !other.member().equals(layout.member()))
+                .toList();
     }
 
     /** Records which certificates are on which host. */

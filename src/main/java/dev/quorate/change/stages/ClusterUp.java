@@ -62,7 +62,9 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
         return Stage.sequence(
                 List.of(
                         stages.checkHosts(),
-                        CheckPreconditions.of(cluster.spec().name(), List.of(preparation.prepareLogs())),
+                        CheckPreconditions.of(
+                                cluster.spec().name(),
+                                Stage.sequence(List.of(preparation.prepareLogs()), JoinStages.edits(cluster))),
                         FenceMember.reached(cluster),
                         stages.parkLeftovers(),
                         stages.parkFormerData(),

@@ -2,11 +2,18 @@ package dev.quorate.change.stages;
 
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.PrepareLogDirectory;
+import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Stage;
 import java.util.List;
 
 /** The one list of stages that make hosts ready to run their members. None of them touches a member's data. */
 public record HostPreparation(OperationContext cluster, ClusterStages stages) {
+
+    /** Refuses hosts that use another CA, before one is created on this machine. */
+    public Stage checkAuthority() {
+        return CheckPreconditions.of(cluster.spec().name(), List.of(stages.distributeCertificates()))
+                .onlyIf(!cluster.keepsCertificates() && cluster.spec().service().onHosts());
+    }
 
     /** What is made on this machine for the hosts. */
     public List<Stage> here() {

@@ -20,6 +20,7 @@ import dev.quorate.model.nodeconfig.RenderedFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The stages by which one member joins a running cluster. Its configuration must list exactly the members that the
@@ -46,6 +47,20 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
                         Stage.of(StartMember.withNewData(layout.node())),
                         Stage.of(new PromoteMember(
                                 newcomer, cluster.with(context.tools().patience(OperationTools.TO_CATCH_UP))))));
+    }
+
+    /**
+     * The edits that will let the joining members of an adopted cluster join, to be inspected in advance. They can fail, unlike
+     * writing a whole file.
+     */
+    static List<Stage> edits(OperationContext context) {
+        return context.joining().stream()
+                .filter(layout -> layout.adopted() && layout.spec().service().hasUnits())
+                .flatMap(layout -> Stream.of(
+                        MemberSteps.writeConfiguration(layout, context.timestamp(), EditScope.ESSENTIALS),
+                        MemberSteps.writeUnit(layout, EditScope.ESSENTIALS)))
+                .map(Stage::of)
+                .toList();
     }
 
     /** The settings of a container cannot be changed, so it gets its first data from another one. */

@@ -142,11 +142,28 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
 
         List<Stage> later = Stage.sequence(
                 List.of(leaving(cluster).removeMember(), Stage.of(new MoveDataAside(node, cluster.timestamp()))),
-                install);
+                install,
+                JoinStages.edits(joining));
         return List.of(
-                checkSupplied(joining),
+                checkSupplied(cluster, joining),
                 Stage.of(new CheckRoomToJoin(node, cluster.etcd(cluster.currentBut(member.name())))),
                 CheckPreconditions.of(member.name(), later));
+    }
+
+    @Override
+    public Optional<String> wayBack(KnownCluster cluster, NodeSpec down) {
+        if (!down.equals(member)) {
+            return Optional.empty();
+        }
+        if (!name.equals("member replace")) {
+            return Optional.of("run the same command again");
+        }
+        return Optional.of("run 'member replace %s %s%s%s'"
+                .formatted(
+                        member.name(),
+                        cluster.spec().name(),
+                        old.address().equals(member.address()) ? "" : " --host " + member.address(),
+                        options.park() ? " --park" : ""));
     }
 
     @Override
@@ -155,12 +172,16 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
     }
 
     /** Checks what the plan cannot install while the member is still in the cluster. */
-    private static Stage checkSupplied(OperationContext joining) {
+    private Stage checkSupplied(OperationContext cluster, OperationContext joining) {
         NodeLayout layout = joining.reached().getFirst();
         List<Step> checks = new ArrayList<>();
 
         if (joining.keepsCertificates() && joining.spec().tls().needsCertificates()) {
-            checks.add(new CheckCertificates(layout, joining.tools().clock()));
+            List<NodeLayout> peers = cluster.current().stream()
+                    .filter(other -> !other.member().equals(member))
+                    .toList();
+            checks.add(new CheckCertificates(
+                    layout, joining.tools().clock(), peers, !old.address().equals(member.address())));
         }
         return new Stage("check host", Stage.Order.PARALLEL, checks);
     }

@@ -1,10 +1,13 @@
 package dev.quorate.change.runner;
 
+import static dev.quorate.change.runner.FlagCommand.line;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.base.time.WorkingClock;
@@ -12,14 +15,13 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.step.host.KeepRecord;
-import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
 import dev.quorate.kernel.command.CommandSpec;
-import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.output.OutputFormat;
@@ -40,12 +42,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OperationRunnerTest {
 
@@ -336,25 +338,30 @@ class OperationRunnerTest {
         hosts.get(host).withFile(FLAG, "up", FileAccess.PRIVATE);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void saysAfterAFailureOrCtrlCWhichMembersAreDown(boolean interrupted) {
+        JoinedMembers.keep(cluster.home(), cluster.spec());
+        hosts.values().forEach(host -> host.withService("etcd.service", ServiceStatus.State.RUNNING));
+        hosts.get("etcd2").withFile(Path.of("/var/lib/etcd/member"), "", FileAccess.PRIVATE);
+        hosts.get("etcd3").withService("etcd.service", ServiceStatus.State.DEAD);
+
+        assertThatThrownBy(() -> runner().run(line(), cluster, new StopAndFail(interrupted)))
+                .isInstanceOfSatisfying(FailureException.class, thrown -> {
+                    assertThat(thrown.stoppedByOperator()).isEqualTo(interrupted);
+                    assertThat(thrown.failure().hint()).endsWith("""
+
+                etcd2 is down. To get it back, run 'cluster up prod'.
+                etcd3 is down. To get it back, run 'recover prod' and follow its advice.""");
+                });
+        Thread.interrupted();
+    }
+
     private List<String> flags() {
         return hosts.values().stream()
                 .filter(host -> host.files().stat(FLAG).isPresent())
                 .map(FakeHost::name)
                 .toList();
-    }
-
-    private static FakeInvocation line(String... flags) {
-        CommandSpec command = CommandSpec.named("cluster flag", "Raises flags")
-                .group("Cluster")
-                .effect(Effect.DISRUPTS)
-                .flags(PlanHash.APPROVE)
-                .runs(_ -> {});
-        return new FakeInvocation(
-                Lines.bind(
-                        List.of(command),
-                        Stream.concat(Stream.of("cluster", "flag"), Stream.of(flags))
-                                .toList()),
-                OutputFormat.SIMPLE);
     }
 
     private OperationRunner runner() {

@@ -43,6 +43,7 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
     private volatile List<String> notes = List.of();
     private final Supplier<Set<Path>> awaited;
 
+    private final List<NodeLayout> members;
     private volatile boolean exposed;
 
     public DistributeCertificates(Host host, List<NodeFile> files) {
@@ -51,16 +52,26 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
 
     /** @param awaited the files on the operator's machine that are still to be issued, or issued again */
     public DistributeCertificates(Host host, List<NodeFile> files, Supplier<Set<Path>> awaited) {
-        this(host, files, awaited, Optional.empty());
+        this(host, files, awaited, Optional.empty(), List.of());
     }
 
     /** Leaves out the certificates that the host keeps. */
     public DistributeCertificates(HostCertificates member, Supplier<Set<Path>> awaited) {
-        this(member.layout().host(), member.files(), awaited, Optional.of(member));
+        this(member, awaited, List.of());
+    }
+
+    /** @param members the members that can show which CA the cluster uses; none if the operator has asked to replace certificates */
+    public DistributeCertificates(HostCertificates member, Supplier<Set<Path>> awaited, List<NodeLayout> members) {
+        this(member.layout().host(), member.files(), awaited, Optional.of(member), members);
     }
 
     private DistributeCertificates(
-            Host host, List<NodeFile> files, Supplier<Set<Path>> awaited, Optional<HostCertificates> member) {
+            Host host,
+            List<NodeFile> files,
+            Supplier<Set<Path>> awaited,
+            Optional<HostCertificates> member,
+            List<NodeLayout> members) {
+        this.members = List.copyOf(members);
         this.member = member;
         this.host = host;
         this.files = List.copyOf(files);
@@ -89,6 +100,14 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
                 && new CheckAdoption(member.get().layout()).inspect() instanceof StepState.Blocked blocked) {
             return blocked;
         }
+        List<NodeFile> otherAuthorities = otherAuthorities(present);
+        if (!otherAuthorities.isEmpty()) {
+            Optional<StepState.Blocked> refusal =
+                    new AuthorityChange(member.orElseThrow()).refusal(otherAuthorities, members);
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+        }
         if (!files.stream().allMatch(file -> Files.exists(file.source()))) {
             return StepState.unknownUntil(IssueCertificates.TITLE, texts(files));
         }
@@ -102,6 +121,16 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
             return StepState.done();
         }
         return replacing(different, present, issued);
+    }
+
+    /** The CA files that would lose the valid CA that they have now. */
+    private List<NodeFile> otherAuthorities(PresentFiles present) throws InterruptedException {
+        List<NodeFile> changed = files.stream()
+                .filter(file -> present.exists(file.target()))
+                .filter(file -> !Files.exists(file.source())
+                        || !present.has(file.target(), Sha256.of(OperatorFiles.read(file.source()))))
+                .toList();
+        return member.isPresent() && !changed.isEmpty() ? new AuthorityChange(member.get()).among(changed) : List.of();
     }
 
     /** The changes, with the other services that use the replaced files. */
@@ -199,6 +228,10 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
         List<NewFile> own = new ArrayList<>();
         List<Path> written = new ArrayList<>();
         List<String> said = new ArrayList<>();
+        List<NodeFile> otherAuthorities = otherAuthorities(present);
+        otherAuthorities.forEach(file ->
+                said.add("%s on %s had another CA. Clients that use that CA can no longer connect to this member"
+                        .formatted(file.target(), host.name())));
         for (NodeFile file : missing(present)) {
             byte[] content = OperatorFiles.read(file.source());
             if (present.has(file.target(), Sha256.of(content))) {
@@ -207,6 +240,9 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
             }
             if (isForeign(file, present)) {
                 said.add(new AdoptedFile(host, file.target()).write(content));
+            } else if (!otherAuthorities.isEmpty() && present.exists(file.target())) {
+                said.add(new AdoptedFile(host, file.target()).write(content));
+                host.files().setAccess(file.target(), file.access());
             } else {
                 own.add(new NewFile(file.target(), content, file.access()));
             }

@@ -18,7 +18,15 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
     private final NodeLayout layout;
     private final Node node;
 
+    private final boolean required;
+
     public PreventEmptyStart(NodeLayout layout) {
+        this(layout, false);
+    }
+
+    /** @param required whether a member that cannot get the guard is refused rather than skipped */
+    public PreventEmptyStart(NodeLayout layout, boolean required) {
+        this.required = required;
         this.layout = layout;
         this.node = layout.node();
     }
@@ -46,8 +54,12 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
         }
         if (!found.hasLog() && node.hasUnit() && node.status().alive()) {
             // The drop-in would refuse the next start of a member that keeps its log elsewhere.
-            return StepState.done(
-                    "skipped because the member is running and has no write-ahead log in " + node.logDirectory());
+            String reason = "the member is running and has no write-ahead log in " + node.logDirectory();
+            return required
+                    ? StepState.blocked(
+                            reason,
+                            "run 'cluster drift' to see whether the cluster file has the member's directories, and 'recover' if its data was deleted")
+                    : StepState.done("skipped because " + reason);
         }
         List<String> changes = new ArrayList<>();
         found.founding().forEach(file -> changes.add("set initial-cluster-state to existing in " + file));

@@ -142,6 +142,11 @@ record ClusterDown(
         }
     }
 
+    @Override
+    public boolean keepsRunning(NodeSpec other) {
+        return member.isPresent() && !member.get().name().equals(other.name());
+    }
+
     /** Adds what to do if the member's host does not come back. */
     @Override
     public FailureException explained(FailureException failure) {

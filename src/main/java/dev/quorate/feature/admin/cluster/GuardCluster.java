@@ -8,6 +8,7 @@ import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.ManifestGuards;
 import dev.quorate.change.stages.SwitchMember;
+import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.guard.Risk;
@@ -32,10 +33,17 @@ record GuardCluster(RestartRules rules) implements ClusterOperation {
                     cluster.spec().name() + " was not built or adopted on this machine",
                     "build the cluster with 'cluster up', or adopt it with 'cluster adopt'");
         }
+        if (cluster.spec().service().hasPods() && cluster.all().size() == 1) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the only member of %s is a static pod, which cannot be prevented from starting without its data"
+                            .formatted(cluster.spec().name()),
+                    "save snapshots regularly with 'snapshot schedule'");
+        }
         ClusterStages stages = new ClusterStages(cluster, PlanOptions.NONE);
         return List.of(
                 stages.checkRecord(),
-                stages.preventEmptyStart(),
+                Stage.parallel(cluster.current(), member -> new PreventEmptyStart(member, true)),
                 new ManifestGuards(cluster).apply(rules),
                 stages.recordCluster());
     }

@@ -161,4 +161,10 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
         return new Risk.Disruption(
                 "the remaining damage of the drill " + record.drill().word() + " will be undone as shown");
     }
+
+    /** A drill has its own advice, and stops members on purpose. */
+    @Override
+    public boolean keepsRunning(NodeSpec member) {
+        return false;
+    }
 }

@@ -8,6 +8,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -94,5 +95,11 @@ record StartDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) im
                 : failure.describedAs(failure.failure()
                         .withHint("undo the drill's changes: drill end "
                                 + cluster.spec().name()));
+    }
+
+    /** A drill has its own advice, and stops members on purpose. */
+    @Override
+    public boolean keepsRunning(NodeSpec member) {
+        return false;
     }
 }

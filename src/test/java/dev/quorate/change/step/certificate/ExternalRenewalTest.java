@@ -2,14 +2,20 @@ package dev.quorate.change.step.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adoption.CheckCertificates;
+import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings.State;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.UnitHost;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
@@ -94,6 +100,77 @@ class ExternalRenewalTest {
                         .wanted())
                 .map(NodeFile::target)
                 .contains(certificate().target());
+    }
+
+    @Test
+    void theValidAuthorityOfAMemberIsNotReplacedByAnUnrelatedOne() throws Exception {
+        install(store, 1, spec);
+
+        for (PkiStore other : List.of(store("empty", 0), otherStore())) {
+            assertThat(distribution(other, List.of(layout)).inspect())
+                    .isInstanceOf(StepState.Blocked.class)
+                    .asString()
+                    .contains("ca.crt", "would lock out all clients", "cluster adopt prod --hosts 10.0.0.1");
+        }
+    }
+
+    @Test
+    void anAuthorityThatIsReplacedOnRequestIsKeptWithItsKeys() throws Exception {
+        install(store, 1, spec);
+        String before = Files.readString(root.resolve("host/ca.crt"));
+        Step step = distribution(otherStore(), List.of());
+
+        step.inspect();
+        step.apply();
+
+        assertThat(step.notes()).anyMatch(note -> note.contains("had another CA"));
+        assertThat(root.resolve("host")).isDirectoryContaining("glob:**/etcd.key.before-quorate-*");
+        try (var copies = Files.newDirectoryStream(root.resolve("host"), "ca.crt.before-quorate-*")) {
+            assertThat(copies.iterator().next()).hasContent(before);
+        }
+    }
+
+    @Test
+    void aMemberCannotMoveToAnAddressThatItsCertificateLacks() throws Exception {
+        install(store, 1, spec);
+        ClusterSpec moved =
+                spec.withMembers(List.of(NodeSpec.of("etcd1", "10.0.0.9"), NodeSpec.of("etcd2", "10.0.0.2")));
+        var there = new NodeLayout(moved, moved.members().getFirst(), layout.host(), State.EXISTING, false);
+
+        assertThat(new CheckCertificates(layout, Clock.systemUTC(), List.of(layout), true).inspect())
+                .isEqualTo(StepState.done());
+        assertThat(new CheckCertificates(there, Clock.systemUTC()).inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("etcd.crt is not valid for 10.0.0.9");
+    }
+
+    @Test
+    void aMemberCannotJoinPeersThatTrustAnotherAuthority() throws Exception {
+        install(store, 1, spec);
+        FakeHost host = new FakeHost("etcd2")
+                .withFile(
+                        root.resolve("host/ca.crt"),
+                        Files.readString(otherStore().authorityFile()),
+                        FileAccess.PUBLIC);
+        var peer = new NodeLayout(spec, NodeSpec.of("etcd2", "10.0.0.2"), host, State.NEW, true);
+
+        assertThat(new CheckCertificates(layout, Clock.systemUTC(), List.of(peer), false).inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("is not signed by the CA that etcd2 trusts");
+    }
+
+    private PkiStore otherStore() {
+        PkiStore other = store("other", 0);
+        other.ensureAuthority(ClusterAuthority.ofClients(spec).settings().request());
+        issue(other, spec);
+        return other;
+    }
+
+    private Step distribution(PkiStore from, List<NodeLayout> members) {
+        return new DistributeCertificates(
+                HostCertificates.of(layout, from, ClientSettings.authority(spec, from)), Set::of, members);
     }
 
     private StepState inspect(Set<Path> awaited) throws InterruptedException {

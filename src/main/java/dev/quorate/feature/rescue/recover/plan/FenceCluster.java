@@ -89,4 +89,9 @@ final class FenceCluster implements ClusterOperation {
                 .forEach(name -> line.note("to add the member again, run 'member replace %s %s'"
                         .formatted(name, cluster.spec().name())));
     }
+
+    @Override
+    public boolean keepsRunning(NodeSpec member) {
+        return false;
+    }
 }

@@ -104,4 +104,9 @@ record RebuildMember(ReplaceMember replacement, ApiServers apiServers) implement
                         + " majority. Any writes that only %1$s had are in its old data, which was moved aside on its host.")
                 .formatted(member()));
     }
+
+    @Override
+    public Optional<String> wayBack(KnownCluster cluster, NodeSpec member) {
+        return replacement.wayBack(cluster, member);
+    }
 }

@@ -46,4 +46,10 @@ interface RecoveryOperation extends ClusterOperation {
         cluster.keep();
         recovery().begin();
     }
+
+    @Override
+    default Optional<String> wayBack(KnownCluster cluster, NodeSpec member) {
+        return Optional.of("run the same command again, or run 'recover abort %s' to return to the old data"
+                .formatted(cluster.spec().name()));
+    }
 }

@@ -92,7 +92,11 @@ final class RestoreStages {
     private List<Stage> prepare() {
         HostPreparation preparation = new HostPreparation(cluster, stages);
         return Stage.sequence(
-                List.of(Stage.of(record.keep("record recovery", cluster)), findClients(), stages.importAuthority()),
+                List.of(
+                        preparation.checkAuthority(),
+                        Stage.of(record.keep("record recovery", cluster)),
+                        findClients(),
+                        stages.importAuthority()),
                 preparation.here(),
                 preparation.onHostsForRepair(),
                 List.of(stages.preventEmptyStart()));
