@@ -37,6 +37,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,10 +64,14 @@ class ArchitectureTest {
     /** A feature is a package in one of the groups below {@code feature}. */
     private static final String FEATURES = "dev.quorate.feature.*.(*)..";
 
-    private static final JavaClasses PROGRAM = new ClassFileImporter()
+    static final JavaClasses PROGRAM = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(location -> !location.contains("/etcd/grpc/proto/")) // generated
             .importPackages("dev.quorate");
+
+    /** In this class, because each process would import the program again for a class of its own. */
+    @Nested
+    class Members extends MemberRules {}
 
     @Test
     void packagesFormNoCycle() {
@@ -386,7 +391,7 @@ class ArchitectureTest {
         return resideInAnyPackage(FEATURES);
     }
 
-    private static DescribedPredicate<JavaClass> inPackage(String name) {
+    static DescribedPredicate<JavaClass> inPackage(String name) {
         return resideInAnyPackage("dev.quorate." + name + "..");
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.FileAccess;
-import dev.quorate.change.stages.AdoptedFileGuard;
-import dev.quorate.change.step.member.WriteUnit;
+import dev.quorate.change.runtime.systemd.WriteUnit;
+import dev.quorate.change.step.member.AdoptedFileGuard;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;

@@ -7,6 +7,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ServiceSpec;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -25,7 +26,7 @@ public final class TestNode {
         return new Node(
                 "etcd1",
                 host,
-                "etcd.service",
+                ServiceSpec.DEFAULT,
                 new InstalledEtcd(Path.of("/usr/local/bin/etcd"), VERSION),
                 new Node.Configuration(ConfigurationForm.YAML_FILE, Path.of("/etc/etcd/etcd.yaml"), settings),
                 Optional.empty(),

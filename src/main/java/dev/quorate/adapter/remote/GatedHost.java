@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
@@ -76,6 +77,11 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
     @Override
     public Services services() {
         return new GatedServices(host.services());
+    }
+
+    @Override
+    public Services services(Function<Host, Services> manager) {
+        return new GatedServices(host.services(manager));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.quorate.adapter.remote;
 
 import java.nio.file.Path;
+import java.util.function.Function;
 
 /** A machine to inspect and change. All calls block, have a time limit and end when interrupted. */
 public interface Host {
@@ -34,7 +35,13 @@ public interface Host {
 
     HostFiles files();
 
+    /** The services that the host's own manager runs: systemd, or the supervisor of this machine. */
     Services services();
+
+    /** The services of another manager, which {@code manager} controls by commands on the host. */
+    default Services services(Function<Host, Services> manager) {
+        return manager.apply(this);
+    }
 
     HostFacts facts() throws InterruptedException;
 }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The services of a host: processes that outlive the console. Over SSH they are systemd units or {@link StaticPods}; on the
+ * The services of a host: processes that outlive the console. They are systemd units, {@link StaticPods} or {@link Containers}; on the
  * local machine our own supervisor runs them.
  */
 public interface Services {

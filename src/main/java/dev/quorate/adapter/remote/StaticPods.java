@@ -33,11 +33,6 @@ public record StaticPods(Host host) implements Services {
      */
     public record ManifestFiles(Path current, Path next, List<Path> twins) {}
 
-    /** Whether {@code service} names a pod, not a unit. */
-    public static boolean isPod(String service) {
-        return service.endsWith(SUFFIX);
-    }
-
     /** Where the manifest of a pod is while it is stopped. */
     public static Path stoppedManifest(String pod) {
         return FOLDER.resolveSibling(pod + ".stopped");

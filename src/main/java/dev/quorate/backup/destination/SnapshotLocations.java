@@ -16,6 +16,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.node.HostSettings;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.kernel.output.Quoting;
@@ -142,7 +143,7 @@ public record SnapshotLocations(
     }
 
     private NodeLayout member(ClusterSpec cluster, String name) {
-        if (!cluster.service().onHosts()) {
+        if (!MemberRuntime.of(cluster).hasSshHosts()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "member %s of %s runs on this machine, so it has no separate host".formatted(name, cluster.name()),
@@ -232,7 +233,7 @@ public record SnapshotLocations(
     public ScheduledSnapshots scheduled() throws InterruptedException {
         Optional<ClusterSpec> cluster = clusters.fileInUse()
                 .map(ClusterFile::load)
-                .filter(spec -> spec.service().onHosts());
+                .filter(spec -> MemberRuntime.of(spec).hasSshHosts());
         if (cluster.isEmpty() || clusters.hasOtherEndpoints()) {
             return new ScheduledSnapshots(List.of(), List.of());
         }

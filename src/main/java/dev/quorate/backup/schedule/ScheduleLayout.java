@@ -44,14 +44,6 @@ public record ScheduleLayout(NodeLayout member) {
         return configuration().resolve("snapshot.sh");
     }
 
-    public Path containerScript() {
-        return configuration().resolve("container.sh");
-    }
-
-    public Path podScript() {
-        return configuration().resolve("pod.sh");
-    }
-
     public Path settings() {
         return settings(member.spec());
     }

@@ -33,7 +33,7 @@ public record ScheduleStatus(
 
     /** Asks the host of {@code member}; empty if it has no schedule. */
     public static Optional<ScheduleStatus> of(NodeLayout member) throws InterruptedException {
-        if (!member.spec().service().onHosts()) {
+        if (!member.runtime().hasSshHosts()) {
             return Optional.empty();
         }
         ScheduleLayout layout = new ScheduleLayout(member);

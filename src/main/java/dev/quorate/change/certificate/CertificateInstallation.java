@@ -11,9 +11,11 @@ import dev.quorate.change.step.member.RestartUnresponsiveMember;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.node.AwaitedChanges;
 import dev.quorate.cluster.node.AwaitedChanges.Awaited;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OutdatedProcess;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Deferred;
@@ -23,7 +25,6 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
-import dev.quorate.model.spec.KubeadmJob;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class CertificateInstallation {
 
     private CertificateInstallation(
             OperationContext cluster, Function<NodeLayout, HostCertificates> files, Supplier<Set<Path>> awaited) {
-        KubeadmJob.REPLACE_CA.refuseFor(cluster.spec());
+        MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec());
         this.cluster = cluster;
         this.store = cluster.pki();
         this.files = files;

@@ -3,6 +3,7 @@ package dev.quorate.change.kubernetes;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.ClusterSpec;
@@ -30,7 +31,7 @@ public final class ApiServers {
 
     /** Looks for them on the hosts that {@code cluster} has reached. Belongs in the survey of an operation. */
     public void survey(OperationContext cluster) throws InterruptedException {
-        List<NodeLayout> hosts = cluster.spec().service().onHosts() ? cluster.reached() : List.of();
+        List<NodeLayout> hosts = MemberRuntime.of(cluster.spec()).hasSshHosts() ? cluster.reached() : List.of();
         Polling patience = new Polling(cluster.tools().pause(), TO_BECOME_READY, Duration.ofSeconds(1));
         found = new ParallelWork(HOSTS_AT_ONCE)
                 .all(hosts, layout -> find(layout, patience)).stream()

@@ -6,11 +6,11 @@ import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
-import dev.quorate.model.spec.KubeadmJob;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -42,7 +42,7 @@ record CopyLogin(OperationContext cluster) implements Step {
                 .map(_ -> StepState.blocked(
                         "the client certificate of this machine has expired: " + file().orElseThrow(),
                         "replace the certificate, or copy kubeadm's client certificate with '%s'"
-                                .formatted(KubeadmJob.adoptAgain(cluster.spec()))))
+                                .formatted(MemberOwner.adoptAgain(cluster.spec()))))
                 .orElse(StepState.done());
     }
 

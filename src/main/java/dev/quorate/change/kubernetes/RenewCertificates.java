@@ -3,12 +3,13 @@ package dev.quorate.change.kubernetes;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
-import dev.quorate.model.spec.KubeadmJob;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +86,8 @@ final class RenewCertificates implements Step {
 
     private Optional<StepState> expiredAuthority(NodeCertificates node) {
         return Optional.of(StepState.blocked(
-                        "kubeadm's CA for etcd has expired", KubeadmJob.REPLACE_CA.way(layout.spec())))
+                        "kubeadm's CA for etcd has expired",
+                        MemberOwner.procedure(OwnerTask.REPLACE_CA, layout.spec())))
                 .filter(_ -> node.expiredAt(now()).contains(KubeadmCertificate.AUTHORITY));
     }
 

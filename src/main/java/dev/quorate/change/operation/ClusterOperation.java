@@ -74,9 +74,9 @@ public interface ClusterOperation {
         return "";
     }
 
-    /** What it does with members that are containers. */
-    default ContainerSupport containerSupport() {
-        return ContainerSupport.NONE;
+    /** How far it reaches into members. */
+    default MemberAccess access() {
+        return MemberAccess.CONFIGURES;
     }
 
     /** The members whose hosts the operation connects to. */

@@ -15,9 +15,12 @@ import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.node.MemberMove;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeDirectory;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.pki.PkiStore;
@@ -176,7 +179,7 @@ public record OperationContext(
         EtcdSettings settings = known.withEndpoints(known.endpoints().stream()
                 .filter(endpoint -> serving.hasHost(endpoint.host()) || !spec().hasHost(endpoint.host()))
                 .toList());
-        if (spec().service().hasContainers()) { // several members may share a host
+        if (MemberRuntime.of(spec()).isIsolated()) { // several members may share a host
             settings = settings.withEndpoints(serving.members().stream()
                     .map(new MemberUrls(serving)::advertiseClients)
                     .map(Endpoint::new)
@@ -190,9 +193,7 @@ public record OperationContext(
      * here, unless a member that is new, renamed or has a new address needs one and there is a CA to sign it.
      */
     public boolean keepsCertificates() {
-        if (!spec().tls().needsCertificates()
-                || spec().service().hasPods()
-                || spec().service().hasContainers()) {
+        if (!spec().tls().needsCertificates() || !MemberOwner.of(spec()).allows(OwnerTask.REPLACE_CA)) {
             return true;
         }
         if (!home().isAdopted() || AppliedFile.isWithoutCertificates(home())) {
@@ -284,7 +285,7 @@ public record OperationContext(
      * that joins could not write to its data directory.
      */
     public List<NodeDirectory> directories(NodeLayout layout) {
-        if (layout.node().isContainer()) {
+        if (layout.runtime().isIsolated()) {
             return List.of();
         }
         if (!layout.adopted()) {

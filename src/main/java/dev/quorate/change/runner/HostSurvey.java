@@ -2,9 +2,7 @@ package dev.quorate.change.runner;
 
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.operation.ContainerSupport;
-import dev.quorate.change.step.host.CheckContainer;
-import dev.quorate.change.step.host.CheckManifest;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.step.host.CheckOtherEtcd;
 import dev.quorate.change.step.host.ReachHost;
 import dev.quorate.cluster.home.KnownCluster;
@@ -71,12 +69,12 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
         return needed.with(inspect, CheckOtherEtcd::of, "search for another etcd")
                 .with(
                         inspect,
-                        layout -> CheckManifest.of(layout, operation.revertsDataDirectory(layout.member())),
-                        "check manifests")
-                .with(
-                        inspect,
-                        layout -> CheckContainer.of(layout, operation.containerSupport() == ContainerSupport.CONTROLS),
-                        "check containers")
+                        layout -> layout.runtime()
+                                .checkDefinition(
+                                        layout,
+                                        operation.access() == MemberAccess.CONTROLS,
+                                        operation.revertsDataDirectory(layout.member())),
+                        "")
                 .with(inspect, layout -> operation.check(layout, unreachable), "check hosts");
     }
 
@@ -125,7 +123,11 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
                         .toList());
     }
 
-    /** Adds the results of {@code check} for each host that has passed so far. */
+    /**
+     * Adds the results of {@code check} for each host that has passed so far.
+     *
+     * @param title of the stage; empty for the plural of the check's own
+     */
     private HostSurvey with(
             Function<Stage, PlanReport> inspect, Function<NodeLayout, Optional<Step>> check, String title) {
         List<Step> checks =
@@ -133,7 +135,8 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
         if (checks.isEmpty()) {
             return this;
         }
-        Stage stage = new Stage(title, Stage.Order.PARALLEL, checks);
+        Stage stage =
+                new Stage(title.isEmpty() ? checks.getFirst().title() + "s" : title, Stage.Order.PARALLEL, checks);
         PlanReport found = inspect.apply(stage);
         List<Stage> allStages = new ArrayList<>(stages);
         allStages.add(stage);

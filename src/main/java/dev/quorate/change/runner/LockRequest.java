@@ -5,6 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.Comparator;
@@ -39,7 +40,7 @@ record LockRequest(Invocation line, KnownCluster cluster, String operation, Lock
 
     /** In the order of the members' names, which is the same in every cluster file. */
     private List<HostLock> locks(Hosts open, Predicate<NodeSpec> members) throws InterruptedException {
-        if (!cluster.spec().service().onHosts()) {
+        if (!MemberRuntime.of(cluster.spec()).hasSshHosts()) {
             return List.of();
         }
         LockOwner claim = LockOwner.of(change(), kind, cluster.home(), tools);

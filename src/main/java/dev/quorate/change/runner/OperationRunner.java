@@ -11,7 +11,7 @@ import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.view.PlanHash;
@@ -232,8 +232,8 @@ public final class OperationRunner {
         try (Hosts open = hosts.open(cluster.spec());
                 CachedClients clients = CachedClients.forDryRun(tools.clients())) {
             Function<NodeSpec, Host> readOnly = member -> new ReadOnlyHost(open.of(member));
-            cluster.requireAdoptedPods();
-            ContainerSupport.require(operation, cluster);
+
+            MemberAccess.require(operation, cluster);
             List<NodeLayout> members = cluster.layouts(readOnly);
             PlanRunner runner = new PlanRunner(tools.clock(), HOSTS_AT_ONCE);
             HostSurvey reached = HostSurvey.reach(runner, cluster, operation, members, PlanListener.NONE);
@@ -277,8 +277,8 @@ public final class OperationRunner {
         try (Hosts open = hosts.open(cluster.spec());
                 CachedClients clients = new CachedClients(tools.clients());
                 ChangeLock lock = new ChangeLock(cluster.spec().name())) {
-            cluster.requireAdoptedPods();
-            ContainerSupport.require(operation, cluster);
+
+            MemberAccess.require(operation, cluster);
             PlanAudit audit = auditor.plan(cluster.spec().name());
             Function<NodeSpec, Host> audited = member -> audit.audited(open.of(member));
             PlanRunner runner = new PlanRunner(tools.clock(), HOSTS_AT_ONCE);

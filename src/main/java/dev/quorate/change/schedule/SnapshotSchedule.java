@@ -1,13 +1,11 @@
 package dev.quorate.change.schedule;
 
-import dev.quorate.adapter.remote.Containers;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.base.time.DurationText;
-import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.spec.ClusterCertificates;
@@ -20,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * When a host saves snapshots, and what it does with them.
@@ -81,15 +78,8 @@ public record SnapshotSchedule(
         List<RenderedFile> files = new ArrayList<>();
         files.add(new RenderedFile(layout.script(), SCRIPT.text(), FileAccess.PRIVATE));
         files.add(new RenderedFile(
-                layout.settings(),
-                settings(layout.member()) + inPod(layout) + inContainer(layout),
-                FileAccess.PRIVATE));
-        if (layout.member().node().isPod()) {
-            files.add(new RenderedFile(layout.podScript(), StaticPods.SCRIPT.text(), FileAccess.PRIVATE));
-        }
-        if (layout.member().node().isContainer()) {
-            files.add(new RenderedFile(layout.containerScript(), Containers.SCRIPT.text(), FileAccess.PRIVATE));
-        }
+                layout.settings(), settings(layout.member()) + support(layout).findPrograms(), FileAccess.PRIVATE));
+        files.addAll(support(layout).files());
         logins.etcd().ifPresent(text -> files.add(new RenderedFile(layout.login(), text, FileAccess.PRIVATE)));
         logins.rclone()
                 .ifPresent(text -> files.add(new RenderedFile(layout.rcloneConfiguration(), text, FileAccess.PRIVATE)));
@@ -126,44 +116,15 @@ public record SnapshotSchedule(
         return variable("endpoint", new MemberUrls(cluster).advertiseClients(member));
     }
 
-    /** The programs of a pod are below the root of its process, which is another one after each restart. */
-    private static String inPod(ScheduleLayout layout) {
-        Node node = layout.member().node();
-        return node.isPod() ? "programs=$(sh %s %s root)$programs\n".formatted(layout.podScript(), node.service()) : "";
-    }
-
-    /** Like {@link #inPod}. {@code programs} begins with the directory of the container's process in /proc. */
-    private static String inContainer(ScheduleLayout layout) {
-        return layout.member()
-                .node()
-                .container()
-                .map(container -> ShellCommand.reads(
-                        "sh",
-                        Stream.concat(
-                                        Stream.of(layout.containerScript()),
-                                        Stream.of(Containers.arguments(container, "programs")))
-                                .toArray()))
-                .map(command -> command.words().stream()
-                        .map(word -> word.isEmpty() ? "''" : ShellCommand.quote(word))
-                        .collect(Collectors.joining(" ")))
-                .map("programs=$(%s) && [ -n \"$programs\" ] || programs=/container-is-not-running\n"::formatted)
-                .orElse("");
+    private static MemberRuntime.ScriptSupport support(ScheduleLayout layout) {
+        return layout.member().runtime().scriptSupport(layout.member(), layout.configuration());
     }
 
     /** A port that is not published is reached from the network of the container. */
     private static String network(NodeLayout layout) {
-        return layout.member()
-                .container()
-                .filter(container -> container.endpoint().isEmpty())
-                .map(_ -> "nsenter --net=\"${programs%%/root*}/ns/net\" ")
-                .orElse("");
-    }
-
-    /** The unit after which the member runs. */
-    private static String starter(Node node) {
-        return node.container()
-                .map(container -> container.unit().orElse(container.engine() + ".service"))
-                .orElse(node.isPod() ? "kubelet.service" : node.service());
+        return layout.runtime().servesOnlyInside(layout.member())
+                ? "nsenter --net=\"${programs%%/root*}/ns/net\" "
+                : "";
     }
 
     private static String variable(String name, Object value) {
@@ -186,7 +147,7 @@ public record SnapshotSchedule(
                 IOSchedulingPriority=7
                 NoNewPrivileges=yes
                 """.formatted(
-                        starter(layout.member().node()),
+                        support(layout).startedBy(),
                         layout.script(),
                         layout.configuration(),
                         layout.result(),

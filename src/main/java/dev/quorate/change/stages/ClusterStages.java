@@ -15,7 +15,6 @@ import dev.quorate.change.step.host.PrepareDirectories;
 import dev.quorate.change.step.host.WriteProfile;
 import dev.quorate.change.step.member.AwaitHealthy;
 import dev.quorate.change.step.member.CheckMembers;
-import dev.quorate.change.step.member.EditScope;
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.MoveFormerDataAside;
 import dev.quorate.change.step.member.MoveLeftoversAside;
@@ -25,11 +24,14 @@ import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.change.step.member.WriteReadCheck;
 import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.FirewallRule;
 import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.MemberMove;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -84,7 +86,7 @@ public final class ClusterStages {
     /** Checks what concerns the cluster as a whole, and reports all obstacles at once. */
     public Stage checkHosts() {
         List<Step> steps = new ArrayList<>();
-        if (spec.service().onHosts()) {
+        if (MemberRuntime.of(spec).hasSshHosts()) {
             steps.add(new CheckClocks(spec.name(), hosts(), cluster.tools().clock()));
         }
         List<String> onRecord = JoinedMembers.of(cluster.home()).names();
@@ -152,7 +154,7 @@ public final class ClusterStages {
                         reached,
                         layout -> new CreateUser(
                                 layout.host(), layout.spec().service().account()))
-                .onlyIf(spec.service().hasUnits());
+                .onlyIf(MemberRuntime.of(spec).installsOnHosts());
     }
 
     /** Adds the users in the cluster file's profile to the group that may read the client key. */
@@ -205,9 +207,12 @@ public final class ClusterStages {
         return List.of(
                 Stage.parallel(
                         staying(),
-                        member -> MemberSteps.writeConfiguration(
-                                member.layout(), cluster.timestamp(), EditScope.ESSENTIALS)),
-                Stage.parallel(staying(), member -> MemberSteps.writeUnit(member.layout(), EditScope.ESSENTIALS)));
+                        member -> member.layout()
+                                .runtime()
+                                .writeConfiguration(member.layout(), cluster.timestamp(), EditScope.ESSENTIALS)),
+                Stage.parallel(
+                        staying(),
+                        member -> member.layout().runtime().writeService(member.layout(), EditScope.ESSENTIALS)));
     }
 
     public Stage writeConfigurations() {
@@ -249,11 +254,12 @@ public final class ClusterStages {
         return Stage.eachInTurn(staying(), member -> start(member.layout().node()));
     }
 
-    /** Containers have no guard against a start without data. */
+    /** Members whose settings cannot be changed have no guard against a start without data. */
     private StartMember start(Node node) {
         List<Node> peers = staying().stream()
                 .map(member -> member.layout().node())
-                .filter(peer -> peer.isContainer() && !peer.name().equals(node.name()))
+                .filter(peer -> !peer.runtime().owner().allows(OwnerTask.CONFIGURE)
+                        && !peer.name().equals(node.name()))
                 .toList();
         return new StartMember(node, cluster.etcd(), peers);
     }

@@ -1,14 +1,17 @@
 package dev.quorate.change.stages;
 
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.CheckHost;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostNeeds;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
@@ -16,7 +19,6 @@ import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
-import dev.quorate.model.spec.ContainerOwnerJob;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;
@@ -47,16 +49,16 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
     }
 
     @Override
-    public ContainerSupport containerSupport() {
-        return ContainerSupport.CONTROLS;
+    public MemberAccess access() {
+        return MemberAccess.CONTROLS;
     }
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
         cluster.cluster().requireSameTls();
         ClusterStages stages = new ClusterStages(cluster, options);
-        if (cluster.spec().service().hasContainers()) {
-            return startContainers(cluster, stages);
+        if (!MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)) {
+            return startAsDefined(cluster, stages);
         }
         HostPreparation preparation = new HostPreparation(cluster, stages);
         return Stage.sequence(
@@ -69,7 +71,8 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
                         stages.parkLeftovers(),
                         stages.parkFormerData(),
                         stages.importAuthority(),
-                        cluster.checkAuthority().onlyIf(cluster.spec().service().onHosts() || !options.outage())),
+                        cluster.checkAuthority()
+                                .onlyIf(MemberRuntime.of(cluster.spec()).hasSshHosts() || !options.outage())),
                 preparation.here(),
                 preparation.onHosts(),
                 List.of(
@@ -86,10 +89,10 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
                 List.of(stages.restartOutdated(), stages.writeAndRead()));
     }
 
-    /** Starts the containers that are down, and lets those join that a recovery has left out. */
-    private static List<Stage> startContainers(OperationContext cluster, ClusterStages stages) {
+    /** Starts the members that are down as their owner has defined them, and lets those join that a recovery has left out. */
+    private static List<Stage> startAsDefined(OperationContext cluster, ClusterStages stages) {
         if (cluster.all().stream().anyMatch(layout -> layout.move().isPresent())) {
-            ContainerOwnerJob.OTHER.refuseFor(cluster.spec());
+            MemberOwner.require(OwnerTask.CONFIGURE, cluster.spec());
         }
         return Stage.sequence(
                 List.of(

@@ -3,8 +3,6 @@ package dev.quorate.change.stages;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.ResponseHeader;
-import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
@@ -12,6 +10,7 @@ import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.ExcludedMember;
 import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
@@ -33,8 +32,6 @@ import java.util.function.Supplier;
  */
 public final class FenceMember implements Step {
     public static final String TITLE = "fence old member";
-
-    private static final ShellScript DISABLE = ShellScript.file("disable-service", "disable the unit");
 
     private final ExcludedMember member;
     private final Node node;
@@ -198,7 +195,7 @@ public final class FenceMember implements Step {
         }
         return StepState.needed(
                 "it has data of the old cluster, which is kept in " + node.dataDirectory(),
-                node.hasUnit() ? List.of("disable " + node.service(), "stop etcd") : List.of("stop etcd"));
+                control().isPresent() ? List.of("disable " + node.service(), "stop etcd") : List.of("stop etcd"));
     }
 
     /** Its data, unless that is of the recovered cluster or of one that has nothing to do with it. */
@@ -215,18 +212,19 @@ public final class FenceMember implements Step {
                         listed.id() == data.memberId() && listed.name().equals(member.name()));
     }
 
+    private Optional<MemberRuntime.StartControl> control() {
+        return node.runtime().startControl(node);
+    }
+
     private boolean startsAtBoot() throws InterruptedException {
-        return node.hasUnit()
-                && node.host()
-                        .run(ShellCommand.reads("systemctl", "is-enabled", "--", node.service()))
-                        .text()
-                        .startsWith("enabled");
+        return control().isPresent()
+                && node.host().run(control().get().isEnabled()).text().startsWith("enabled");
     }
 
     @Override
     public void apply() throws InterruptedException {
         if (startsAtBoot()) {
-            node.host().run(DISABLE.changes(node.service())).orThrow();
+            node.host().run(control().orElseThrow().disable()).orThrow();
         }
         StopMember.regardlessOfQuorum(node).apply();
         RecordCopies.write(record.get().orElseThrow(), List.of(node));

@@ -2,6 +2,9 @@ package dev.quorate.change.stages;
 
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.PrepareLogDirectory;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Stage;
 import java.util.List;
@@ -12,7 +15,8 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
     /** Refuses hosts that use another CA, before one is created on this machine. */
     public Stage checkAuthority() {
         return CheckPreconditions.of(cluster.spec().name(), List.of(stages.distributeCertificates()))
-                .onlyIf(!cluster.keepsCertificates() && cluster.spec().service().onHosts());
+                .onlyIf(!cluster.keepsCertificates()
+                        && MemberRuntime.of(cluster.spec()).hasSshHosts());
     }
 
     /** What is made on this machine for the hosts. */
@@ -31,7 +35,7 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
     }
 
     private List<Stage> onHosts(Stage certificates, List<Stage> configuration) {
-        if (cluster.spec().service().hasContainers()) {
+        if (!MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)) {
             return List.of(stages.installEtcd(), stages.provideCertificates());
         }
         return Stage.sequence(

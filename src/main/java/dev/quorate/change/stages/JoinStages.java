@@ -5,11 +5,10 @@ import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.step.member.AddMember;
-import dev.quorate.change.step.member.EditScope;
-import dev.quorate.change.step.member.JoinInTemporaryContainer;
 import dev.quorate.change.step.member.PromoteMember;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.change.step.member.WriteNodeConfig;
+import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
@@ -55,30 +54,35 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
      */
     static List<Stage> edits(OperationContext context) {
         return context.joining().stream()
-                .filter(layout -> layout.adopted() && layout.spec().service().hasUnits())
+                .filter(layout -> layout.adopted() && layout.runtime().installsOnHosts())
                 .flatMap(layout -> Stream.of(
-                        MemberSteps.writeConfiguration(layout, context.timestamp(), EditScope.ESSENTIALS),
-                        MemberSteps.writeUnit(layout, EditScope.ESSENTIALS)))
+                        layout.runtime().writeConfiguration(layout, context.timestamp(), EditScope.ESSENTIALS),
+                        layout.runtime().writeService(layout, EditScope.ESSENTIALS)))
                 .map(Stage::of)
                 .toList();
     }
 
-    /** The settings of a container cannot be changed, so it gets its first data from another one. */
+    /** A member whose settings cannot be changed gets its first data in another way. */
     private List<Stage> configure() {
-        if (layout.node().isContainer()) {
+        Optional<Step> once = layout.runtime().joinOnce(layout.node());
+        if (once.isPresent()) {
             return List.of(Stage.of(deferred(
-                    JoinInTemporaryContainer.TITLE, List.of(), known -> new JoinInTemporaryContainer(known.node()))));
+                    once.get().title(),
+                    List.of(),
+                    known -> known.runtime().joinOnce(known.node()).orElseThrow())));
         }
         return List.of(
                 Stage.of(deferred(
                         WriteNodeConfig.TITLE,
                         layout.configurationFile().map(RenderedFile::path).stream()
                                 .toList(),
-                        known -> MemberSteps.writeConfiguration(known, context.timestamp(), EditScope.ESSENTIALS))),
+                        known -> known.runtime().writeConfiguration(known, context.timestamp(), EditScope.ESSENTIALS))),
                 Stage.of(deferred(
-                        MemberSteps.writeUnit(layout, EditScope.ESSENTIALS).title(),
+                        layout.runtime()
+                                .writeService(layout, EditScope.ESSENTIALS)
+                                .title(),
                         List.of(layout.spec().service().file()),
-                        known -> MemberSteps.writeUnit(known, EditScope.ESSENTIALS))));
+                        known -> known.runtime().writeService(known, EditScope.ESSENTIALS))));
     }
 
     private Step deferred(String title, List<Path> files, Making making) {

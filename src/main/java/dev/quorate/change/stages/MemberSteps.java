@@ -2,24 +2,16 @@ package dev.quorate.change.stages;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.step.host.CheckContainer;
-import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.PrepareDirectories;
-import dev.quorate.change.step.host.WantedFile;
-import dev.quorate.change.step.member.EditConfiguration;
-import dev.quorate.change.step.member.EditManifest;
-import dev.quorate.change.step.member.EditScope;
-import dev.quorate.change.step.member.EditUnit;
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.MoveData;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.step.member.RestartUnresponsiveMember;
 import dev.quorate.change.step.member.UpdateMember;
-import dev.quorate.change.step.member.WriteNodeConfig;
-import dev.quorate.change.step.member.WriteUnit;
 import dev.quorate.cluster.node.AwaitedChanges;
 import dev.quorate.cluster.node.AwaitedChanges.Awaited;
+import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.MemberSources;
 import dev.quorate.cluster.node.Node;
@@ -32,18 +24,14 @@ import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.RememberingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
-import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeTimeouts;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -60,52 +48,8 @@ public record MemberSteps(
                 layout,
                 new RememberingStep(program),
                 new RememberingStep(certificates),
-                new RememberingStep(writeConfiguration(layout, mark, scope)),
-                new RememberingStep(writeUnit(layout, scope)));
-    }
-
-    /** Writes etcd's configuration file, or edits the files of an adopted member. */
-    public static Step writeConfiguration(NodeLayout layout, String mark, EditScope scope) {
-        if (layout.node().isContainer()) {
-            return new CheckContainer(layout.node(), false);
-        }
-        if (hasForeignUnit(layout)) {
-            return AdoptedFileGuard.around(new EditConfiguration(layout, scope), layout);
-        }
-        ContentComparison meaning = foundedElsewhere(layout, layout.configurationFile());
-        return AdoptedFileGuard.around(
-                new WriteNodeConfig(layout.node(), layout.configurationFile(), layout.otherForms(mark), meaning),
-                layout);
-    }
-
-    /** Writes or edits the unit, the start script of a process of this machine, or the flags of a pod. */
-    public static Step writeUnit(NodeLayout layout, EditScope scope) {
-        if (layout.node().isContainer()) {
-            return new CheckContainer(layout.node(), false);
-        }
-        if (layout.spec().service().hasPods()) {
-            return new EditManifest(layout);
-        }
-        if (hasForeignUnit(layout)) {
-            return AdoptedFileGuard.around(new EditUnit(layout, scope), layout);
-        }
-        ContentComparison meaning =
-                foundedElsewhere(layout, Optional.of(layout.unit().rendered()));
-        return AdoptedFileGuard.around(new WriteUnit(layout.host(), layout.unit(), layout.joined(), meaning), layout);
-    }
-
-    private static boolean hasForeignUnit(NodeLayout layout) {
-        return layout.adopted() && layout.spec().service().hasUnits();
-    }
-
-    /** Accepts the state {@code existing} of a member that has its data, although this home has no record of the cluster. */
-    private static ContentComparison foundedElsewhere(NodeLayout layout, Optional<RenderedFile> wanted) {
-        if (layout.joined() || layout.joins() || wanted.isEmpty()) {
-            return ContentComparison.LITERAL;
-        }
-        byte[] joined = WantedFile.asJoined(wanted.get().content()).getBytes(StandardCharsets.UTF_8);
-        return host -> Arrays.equals(host.files().read(wanted.get().path()), joined)
-                && host.files().stat(layout.node().data()).isPresent();
+                new RememberingStep(layout.runtime().writeConfiguration(layout, mark, scope)),
+                new RememberingStep(layout.runtime().writeService(layout, scope)));
     }
 
     /**
@@ -202,7 +146,7 @@ public record MemberSteps(
         layout.configurationFile().ifPresent(file -> files.add(file.path()));
         files.addAll(layout.spec().service().startedFrom());
         files.addAll(new ClusterCertificates(layout.spec()).trusted());
-        if (hasForeignUnit(layout)) {
+        if (layout.adopted() && layout.runtime().installsOnHosts()) {
             files.addAll(MemberSources.of(layout).texts().texts().keySet());
         }
         return List.copyOf(files);

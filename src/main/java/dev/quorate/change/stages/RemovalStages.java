@@ -9,22 +9,22 @@ import dev.quorate.change.step.host.RemoveFirewallRules;
 import dev.quorate.change.step.host.RemoveGroup;
 import dev.quorate.change.step.host.RemoveMemberFiles;
 import dev.quorate.change.step.host.RemoveUser;
-import dev.quorate.change.step.member.DisableService;
 import dev.quorate.change.step.member.MoveDataAside;
 import dev.quorate.change.step.member.PurgeData;
-import dev.quorate.change.step.member.RemoveService;
 import dev.quorate.change.step.member.RemoveStartGuard;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeDirectory;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.FirewallSpec;
-import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.model.spec.ProfileSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,8 +43,17 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
     public RemovalStages {
         leaving = List.copyOf(leaving);
         if (!leaving.isEmpty()) {
-            KubeadmJob.REMOVE.refuseFor(cluster.spec());
+            MemberOwner.require(OwnerTask.REMOVE, cluster.spec());
         }
+    }
+
+    /** Points those of the stopped {@code members} that run a separate cluster at their original data directories. */
+    public static Stage revertDataDirectories(List<NodeLayout> members) {
+        return Stage.parallel(
+                members.stream()
+                        .flatMap(member -> member.runtime().revertDataDirectory(member).stream())
+                        .toList(),
+                Function.identity());
     }
 
     /** For the end of a whole cluster, or for hosts whose members have left it long ago. */
@@ -59,10 +68,10 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
                 Stage.parallel(leaving, layout -> stop.apply(layout.node())),
                 Stage.parallel(leaving, this::removeData).map(onData),
                 Stage.parallel(leaving, layout -> new RemoveSchedule(new ScheduleLayout(layout)))
-                        .onlyIf(spec.service().onHosts()),
+                        .onlyIf(MemberRuntime.of(spec).hasSshHosts()),
                 Stage.parallel(leaving, this::removeService),
                 Stage.parallel(leaving, layout -> new RemoveStartGuard(layout.node()))
-                        .onlyIf(spec.service().hasUnits()),
+                        .onlyIf(MemberRuntime.of(spec).installsOnHosts()),
                 Stage.parallel(leaving, this::removeFiles),
                 Stage.parallel(leaving, layout -> new RemoveFirewallRules(layout.firewall(), layout.firewallRules()))
                         .onlyIf(spec.firewall().kind() != FirewallSpec.Kind.NONE),
@@ -76,7 +85,7 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
                                 layout -> new RemoveUser(
                                         layout.node(), layout.spec().service().account(), layout.places()))
                         .map(onData)
-                        .onlyIf(!isAdopted() && spec.service().onHosts()),
+                        .onlyIf(!isAdopted() && MemberRuntime.of(spec).hasSshHosts()),
                 spec.profile()
                         .filter(profile -> !profile.users().isEmpty())
                         .map(this::removeGroup)
@@ -93,13 +102,11 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
     }
 
     private boolean isAdopted() {
-        return cluster.home().isAdopted() && cluster.spec().service().hasUnits();
+        return cluster.home().isAdopted() && MemberRuntime.of(cluster.spec()).installsOnHosts();
     }
 
     private Step removeService(NodeLayout layout) {
-        return isAdopted()
-                ? new DisableService(layout.node())
-                : new RemoveService(layout.host(), layout.spec().service());
+        return layout.runtime().removeService(layout).orElseThrow();
     }
 
     private Step removeFiles(NodeLayout layout) {

@@ -2,7 +2,7 @@ package dev.quorate.change.stages;
 
 import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.SnapshotTaker;
@@ -69,8 +69,8 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
     }
 
     @Override
-    public ContainerSupport containerSupport() {
-        return ContainerSupport.CONTROLS;
+    public MemberAccess access() {
+        return MemberAccess.CONTROLS;
     }
 
     @Override

@@ -7,16 +7,17 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.ChangePackage;
 import dev.quorate.change.step.host.DownloadPackage;
-import dev.quorate.change.step.member.EditScope;
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.node.EditScope;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.EtcdSpec;
-import dev.quorate.model.spec.KubeadmJob;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ public final class VersionStages {
      *     moves members, which {@link ClusterUp} does
      */
     public VersionStages(OperationContext cluster, RestartRules rules) {
-        KubeadmJob.CHANGE_VERSION.refuseFor(cluster.spec());
+        MemberOwner.require(OwnerTask.CHANGE_VERSION, cluster.spec());
         cluster.cluster().requireSameTls();
         this.cluster = cluster;
         this.rules = rules;

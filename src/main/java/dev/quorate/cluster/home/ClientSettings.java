@@ -7,6 +7,7 @@ import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.FileNames;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
@@ -135,7 +136,7 @@ public final class ClientSettings {
 
     private static Endpoint endpoint(ClusterSpec spec, NodeSpec member) {
         Endpoint advertised = new Endpoint(new MemberUrls(spec).advertiseClients(member));
-        if (member.container().isPresent() || (member.publicNames().isEmpty() && resolves(advertised.host()))) {
+        if (MemberRuntime.of(spec).isIsolated() || (member.publicNames().isEmpty() && resolves(advertised.host()))) {
             return advertised;
         }
         String host = member.publicNames().isEmpty()

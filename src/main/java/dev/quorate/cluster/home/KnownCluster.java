@@ -4,12 +4,12 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
-import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
@@ -70,7 +70,7 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
 
     /** The cluster as adoption described it; empty if that is known to match all hosts. */
     public Optional<ClusterSpec> unverified() {
-        if (!home.isAdopted() || !spec.service().hasUnits() || Files.exists(home.adoptionVerified())) {
+        if (!home.isAdopted() || !MemberRuntime.of(spec).installsOnHosts() || Files.exists(home.adoptionVerified())) {
             return Optional.empty();
         }
         return AppliedFile.of(this).or(() -> Optional.of(spec));
@@ -85,7 +85,7 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
                 .or(() -> applied.members().stream()
                         .filter(old -> old.address().equals(member.address())
                                 && spec.member(old.name()).isEmpty())
-                        .filter(_ -> spec.service().onHosts())
+                        .filter(_ -> MemberRuntime.of(spec).hasSshHosts())
                         .findFirst());
     }
 
@@ -116,17 +116,6 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
                     "configuration.tls.clients and configuration.tls.peers of %s cannot be changed one member at a time"
                             .formatted(spec.name()),
                     onlyWithOutage());
-        }
-    }
-
-    /** @throws OperatorException if the members are static pods and were not adopted here: a plan would create them, with a CA of its own */
-    public void requireAdoptedPods() {
-        if (spec.service().hasPods() && (!home.isAdopted() || isNew())) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "the members of %s are static pods, which only kubeadm creates".formatted(spec.name()),
-                    "run 'kubeadm init' on a new node; for an existing cluster, run '%s'"
-                            .formatted(KubeadmJob.adoptAgain(spec)));
         }
     }
 

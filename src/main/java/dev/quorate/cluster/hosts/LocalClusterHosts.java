@@ -3,14 +3,14 @@ package dev.quorate.cluster.hosts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.cluster.home.ClusterDirectory;
-import dev.quorate.cluster.node.MemberProcesses;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.StateDirectory;
+import java.nio.file.Path;
 
 /**
- * The hosts of clusters whose members run as processes on this machine. Each host is a directory in the home of the
- * cluster.
+ * The hosts of clusters whose {@link MemberRuntime} provides them itself, such as directories for processes on this machine.
  *
  * @param others connects to the hosts of all other clusters
  */
@@ -18,18 +18,20 @@ public record LocalClusterHosts(StateDirectory home, Sleeper pause, ClusterHosts
 
     @Override
     public Hosts open(ClusterSpec spec) {
-        if (spec.service().onHosts()) {
+        if (MemberRuntime.of(spec).hasSshHosts()) {
             return others.open(spec);
         }
         ClusterDirectory cluster = new ClusterDirectory(home.cluster(spec.name()));
-        return new Open(spec, new MemberProcesses(cluster.members(), pause));
+        return new Open(spec, cluster.members(), pause);
     }
 
-    private record Open(ClusterSpec spec, MemberProcesses processes) implements Hosts {
+    private record Open(ClusterSpec spec, Path directory, Sleeper pause) implements Hosts {
 
         @Override
         public Host of(NodeSpec member) {
-            return processes.of(spec, member);
+            return MemberRuntime.of(spec)
+                    .ownHost(spec, member, directory, pause)
+                    .orElseThrow();
         }
 
         @Override

@@ -34,12 +34,12 @@ public final class LogReason {
 
     /** The reason why the member of {@code node} ended, from the end of its log. */
     public static String of(Node node) throws InterruptedException {
-        return of(node.host().services().logTail(node.service(), LAST_LINES));
+        return of(node.services().logTail(node.service(), LAST_LINES));
     }
 
     /** The last fatal line or panic, shortened to its message; empty if there is none, as after a kill. */
     public static Optional<String> fatal(Node node) throws InterruptedException {
-        return fatal(node.host().services().logTail(node.service(), LAST_LINES));
+        return fatal(node.services().logTail(node.service(), LAST_LINES));
     }
 
     static Optional<String> fatal(List<String> lines) {

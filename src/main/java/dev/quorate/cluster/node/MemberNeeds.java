@@ -24,13 +24,14 @@ record MemberNeeds(ClusterSpec spec, NodeSpec member) {
         List<Room> room = new ArrayList<>();
         node.stateDirectories()
                 .forEach(directory -> room.add(new Room(directory, NodeLayout.MEGABYTES_OF_DATA, false)));
-        if (!node.isPod()) {
+        MemberOwner owner = node.runtime().owner();
+        if (owner.allows(OwnerTask.CHANGE_VERSION)) {
             room.add(new Room(spec.etcd().directory(), MEGABYTES_OF_PROGRAMS, true));
         }
         room.addAll(List.of(
                 new Room(spec.certificates().directory(), MEGABYTES_OF_SETTINGS, false),
                 new Room(spec.service().file().resolveSibling(""), MEGABYTES_OF_SETTINGS, false)));
-        if (!spec.service().onHosts()) {
+        if (!MemberRuntime.of(spec).hasSshHosts()) {
             return new HostNeeds(false, room, List.of(), Optional.empty(), Optional.empty(), spec.token());
         }
         return new HostNeeds(
@@ -38,7 +39,7 @@ record MemberNeeds(ClusterSpec spec, NodeSpec member) {
                 room,
                 spec.members().stream().map(this::neighbour).toList(),
                 Optional.empty(),
-                Optional.of(spec.service().account()).filter(_ -> !node.isPod()),
+                owner.allows(OwnerTask.CREATE) ? Optional.of(spec.service().account()) : Optional.empty(),
                 spec.token());
     }
 

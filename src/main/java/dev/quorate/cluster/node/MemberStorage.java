@@ -44,7 +44,7 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
         List<MemberStorage> directories = new ArrayList<>();
         for (Path path : node.stateDirectories()) {
             Path real = real(node.host(), path);
-            boolean mounted = node.isContainer()
+            boolean mounted = node.runtime().isIsolated()
                     || node.host()
                             .run(ShellCommand.reads("mountpoint", "-q", real))
                             .succeeded();
@@ -57,6 +57,11 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     /** A file or a directory of the member that is known to be neither a mount point nor a link to follow. */
     public static MemberStorage plain(Node node, Path path, String mark) {
         return new MemberStorage(node, path, Kind.PLAIN, mark);
+    }
+
+    /** Where etcd is run on the data of {@code node} during a recovery. */
+    public static Path workDirectory(Node node) throws InterruptedException {
+        return of(node, "survivor").getFirst().copied();
     }
 
     /** Those of {@link #of} that have state. */

@@ -1,12 +1,11 @@
 package dev.quorate.cluster.node;
 
-import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileAccess.Owner;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ServiceStatus.State;
-import dev.quorate.adapter.remote.StaticPods;
+import dev.quorate.adapter.remote.Services;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.cluster.binary.InstalledEtcd;
 import dev.quorate.format.datadir.DataDirectories;
@@ -15,6 +14,7 @@ import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * The wanted state of a member on its host.
  *
  * @param name the member's name
- * @param service the service that runs it
+ * @param definition how it is run
  * @param program the etcd it runs
  * @param owner the owner of its files; empty for the user who runs the console
  * @param joined whether the cluster already relies on the data of this member, so that it must not start without it
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public record Node(
         String name,
         Host host,
-        String service,
+        ServiceSpec definition,
         InstalledEtcd program,
         Configuration configuration,
         Optional<Owner> owner,
@@ -49,12 +49,12 @@ public record Node(
     public Node(
             String name,
             Host host,
-            String service,
+            ServiceSpec definition,
             InstalledEtcd program,
             Configuration configuration,
             Optional<Owner> owner,
             boolean joined) {
-        this(name, host, service, program, configuration, owner, joined, name, false);
+        this(name, host, definition, program, configuration, owner, joined, name, false);
     }
 
     /** Whether {@code listed}, a name in the member list, means this member. */
@@ -84,7 +84,7 @@ public record Node(
 
     /** The same member with another program. */
     public Node running(InstalledEtcd newProgram) {
-        return new Node(name, host, service, newProgram, configuration, owner, joined, formerName, adopted);
+        return new Node(name, host, definition, newProgram, configuration, owner, joined, formerName, adopted);
     }
 
     /** The state of the service of each of {@code nodes}, in their order. Several hosts are asked at the same time. */
@@ -99,26 +99,24 @@ public record Node(
 
     /** The state and the process of its service. */
     public ServiceStatus status() throws InterruptedException {
-        return host.services().status(service);
+        return services().status(service());
     }
 
-    /** Whether its service is a unit of systemd, not a process of this machine. */
-    public boolean hasUnit() {
-        return service.endsWith(".service");
+    public MemberRuntime runtime() {
+        return MemberRuntime.of(definition);
     }
 
-    /** Whether its service is a static pod. */
-    public boolean isPod() {
-        return StaticPods.isPod(service);
+    /** The name by which its {@link #services} know it. */
+    public String service() {
+        return definition.unit();
     }
 
-    /** Its container; empty if its service is of another kind. */
-    public Optional<ContainerName> container() {
-        return ContainerName.ofService(service);
+    public Services services() {
+        return runtime().services(host);
     }
 
-    public boolean isContainer() {
-        return container().isPresent();
+    public MemberPrograms programs() {
+        return runtime().programs(this);
     }
 
     public NodeSettings settings() {

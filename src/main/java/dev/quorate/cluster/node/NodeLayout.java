@@ -146,13 +146,17 @@ public record NodeLayout(
         return former.map(earlier -> new MemberMove(earlier, node())).filter(MemberMove::isNeeded);
     }
 
+    public MemberRuntime runtime() {
+        return MemberRuntime.of(spec);
+    }
+
     public Node node() {
         InstalledEtcd program =
                 new InstalledEtcd(spec.etcd().program(), spec.etcd().version());
         return new Node(
                 member.name(),
                 host,
-                spec.service().unit(),
+                spec.service(),
                 program,
                 new Node.Configuration(form().rendered(), configuredIn(), settings()),
                 owner(),
@@ -181,9 +185,7 @@ public record NodeLayout(
 
     /** Empty if members are processes of this machine: their files belong to the user who runs the console. */
     private Optional<Owner> owner(Ownership ownership) {
-        return spec.service().onHosts()
-                ? Optional.of(new Owner(ownership.user(), ownership.group()))
-                : Optional.empty();
+        return runtime().hasSshHosts() ? Optional.of(new Owner(ownership.user(), ownership.group())) : Optional.empty();
     }
 
     private ConfigurationSpec configuration() {
@@ -214,7 +216,7 @@ public record NodeLayout(
 
     /** Files that would configure the same etcd service in another form. */
     public OtherForms otherForms(String mark) {
-        if (!spec.service().name().equals("etcd") || !spec.service().hasUnits()) {
+        if (!spec.service().name().equals("etcd") || !runtime().installsOnHosts()) {
             return OtherForms.NONE;
         }
         return new OtherForms(
@@ -322,7 +324,7 @@ public record NodeLayout(
         files.addAll(new ClusterCertificates(spec).targets(member));
         files.forEach(file -> addParents(file, open));
         List<NodeDirectory> directories = new ArrayList<>();
-        if (!spec.service().onHosts()) {
+        if (!runtime().hasSshHosts()) {
             // there are no system directories such as /etc/default below the directory of a process
             configurationFile()
                     .map(file -> file.path().resolveSibling(""))
@@ -340,7 +342,7 @@ public record NodeLayout(
     private NodeDirectory directory(Path path) {
         boolean own = path.startsWith(spec.certificates().directory())
                 || belowRoot(path).toString().contains("etcd");
-        return own && !spec.service().hasPods()
+        return own && runtime().owner().allows(OwnerTask.CREATE)
                 ? NodeDirectory.own(path, access(FileAccess.PROGRAM))
                 : NodeDirectory.shared(path);
     }

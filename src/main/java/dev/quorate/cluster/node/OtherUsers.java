@@ -25,7 +25,7 @@ public record OtherUsers(List<Use> uses) {
 
     /** A directory is in use if anything below it is. Only members with a unit share their host's files. */
     public static OtherUsers of(Node node, List<Path> paths) throws InterruptedException {
-        if (paths.isEmpty() || !node.hasUnit()) {
+        if (paths.isEmpty() || !node.runtime().installsOnHosts()) {
             return new OtherUsers(List.of());
         }
         Object[] arguments =
@@ -55,7 +55,7 @@ public record OtherUsers(List<Use> uses) {
 
     /** Refuses to move or delete the member's data directory if another etcd uses a directory inside it. */
     public static Optional<StepState.Blocked> ofData(Node node) throws InterruptedException {
-        if (!node.hasUnit()) {
+        if (!node.runtime().installsOnHosts()) {
             return Optional.empty();
         }
         List<Path> entries = node.host().files().list(node.dataDirectory()).stream()

@@ -23,14 +23,12 @@ public record OutdatedProcess(Node node, List<Path> files) implements RestartCau
 
     @Override
     public StepState look() throws InterruptedException {
-        List<String> newer =
-                node
-                        .host()
-                        .services()
-                        .changedSinceStart(node.service(), node.program().etcd(), files)
-                        .stream()
-                        .map(Path::toString)
-                        .toList();
+        List<String> newer = node
+                .services()
+                .changedSinceStart(node.service(), node.program().etcd(), files)
+                .stream()
+                .map(Path::toString)
+                .toList();
         return newer.isEmpty()
                 ? StepState.done()
                 : StepState.needed("etcd was started before %s changed".formatted(String.join(" and ", newer)));

@@ -40,7 +40,7 @@ public record StartGuard(Node node) {
     }
 
     public Path dropIn() {
-        return Path.of("/etc/systemd/system", node.service() + ".d", DROP_IN);
+        return node.definition().additions().resolve(DROP_IN);
     }
 
     /** With {@code +} the check runs as root, so that wrong permissions are reported by etcd, not as a missing log. */
@@ -67,7 +67,7 @@ public record StartGuard(Node node) {
         return new Presence(
                 lines.contains("log"),
                 files.stream().filter(file -> lines.contains("new " + file)).toList(),
-                node.hasUnit() && !lines.contains("guarded"));
+                hasDropIns() && !lines.contains("guarded"));
     }
 
     /** Adds what {@code found} lacks. The member needs no restart. */
@@ -94,7 +94,7 @@ public record StartGuard(Node node) {
     }
 
     private Optional<String> present() throws InterruptedException {
-        return node.hasUnit()
+        return hasDropIns()
                 ? node.host().files().present(dropIn()).map(file -> new String(file.content(), StandardCharsets.UTF_8))
                 : Optional.empty();
     }
@@ -107,6 +107,10 @@ public record StartGuard(Node node) {
     }
 
     private String unit() {
-        return node.hasUnit() ? node.service() : "";
+        return hasDropIns() ? node.service() : "";
+    }
+
+    private boolean hasDropIns() {
+        return node.runtime().startControl(node).isPresent();
     }
 }

@@ -87,7 +87,7 @@ public record StorageProblem(Kind kind, String path) {
 
     public static ShellCommand command(Node node) {
         // The user of a container does not pass through the directories of the host.
-        String user = node.isContainer()
+        String user = node.runtime().isIsolated()
                 ? ""
                 : node.owner().map(FileAccess.Owner::user).orElse("");
         return INSPECT.reads(

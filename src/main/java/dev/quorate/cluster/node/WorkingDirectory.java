@@ -40,7 +40,9 @@ public final class WorkingDirectory {
                 .filter(path -> !path.isEmpty() && !path.startsWith("/"))
                 .isPresent();
         try {
-            return relative && service.hasUnits() ? of(host, service.unit()) : Optional.empty();
+            return relative && MemberRuntime.of(service).installsOnHosts()
+                    ? of(host, service.unit())
+                    : Optional.empty();
         } catch (OperatorException unreachable) {
             return Optional.empty();
         } catch (InterruptedException e) {

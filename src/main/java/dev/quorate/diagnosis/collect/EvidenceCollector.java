@@ -168,7 +168,7 @@ public record EvidenceCollector(
             throws InterruptedException {
         if (!endpoints.quorum()
                 || assessed.client().isEmpty()
-                || !layouts.getFirst().spec().service().onHosts()) {
+                || !layouts.getFirst().runtime().hasSshHosts()) {
             return asked.within(HostAnswers.CONNECTED_BY);
         }
         Map<String, Answer<HostEvidence>> found =
@@ -229,7 +229,7 @@ public record EvidenceCollector(
 
     /** A pod that has lost its data can begin again as a cluster of one. */
     private static boolean mayBeAlone(EndpointAnswers endpoints, NodeLayout layout) {
-        return layout.node().isPod()
+        return layout.runtime().guardDefinition(layout.node()).isPresent()
                 && layout.spec().members().size() > 1
                 && endpoints
                         .state()

@@ -3,6 +3,8 @@ package dev.quorate.diagnosis.collect;
 import dev.quorate.adapter.remote.ExpiredKubelet;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.kubernetes.NodeCertificates;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.collect.HostAnswers.Answer;
 import dev.quorate.diagnosis.evidence.ExpiredCertificate;
@@ -25,7 +27,7 @@ record KubernetesProbe(Clock clock, Clock working) {
 
     /** @param answering the members whose hosts answer */
     KubernetesEvidence of(ClusterSpec cluster, List<NodeLayout> answering) throws InterruptedException {
-        if (!cluster.service().onHosts()) {
+        if (!MemberRuntime.of(cluster).hasSshHosts()) {
             return KubernetesEvidence.NONE;
         }
         List<String> stopped = new ArrayList<>();
@@ -47,7 +49,9 @@ record KubernetesProbe(Clock clock, Clock working) {
             });
         }
         return new KubernetesEvidence(
-                cluster.service().hasPods() ? Optional.of(cluster) : Optional.empty(),
+                MemberOwner.of(cluster).issuer() == MemberOwner.Issuer.KUBEADM
+                        ? Optional.of(cluster)
+                        : Optional.empty(),
                 stopped,
                 expired,
                 unread,
@@ -55,10 +59,11 @@ record KubernetesProbe(Clock clock, Clock working) {
     }
 
     private OnHost ask(NodeLayout layout) throws InterruptedException {
+        boolean kubeadm = MemberOwner.of(layout.spec()).issuer() == MemberOwner.Issuer.KUBEADM;
         return new OnHost(
                 ApiServers.isStoppedOn(layout),
-                layout.node().isPod() ? expired(NodeCertificates.of(layout)) : List.of(),
-                layout.node().isPod() ? ExpiredKubelet.on(layout.host()) : Optional.empty());
+                kubeadm ? expired(NodeCertificates.of(layout)) : List.of(),
+                kubeadm ? ExpiredKubelet.on(layout.host()) : Optional.empty());
     }
 
     private List<ExpiredCertificate> expired(NodeCertificates node) {

@@ -28,7 +28,7 @@ final class PeerProbes {
      * @param answering the members whose hosts answer; the others are known to be unreachable
      */
     static PeerNetwork between(List<NodeLayout> answering, Clock working) throws InterruptedException {
-        if (answering.size() < 2 || !answering.getFirst().spec().service().onHosts()) {
+        if (answering.size() < 2 || !answering.getFirst().runtime().hasSshHosts()) {
             return PeerNetwork.NONE;
         }
         if (answering.stream().anyMatch(PeerProbes::isInContainerNetwork)) {
@@ -53,7 +53,7 @@ final class PeerProbes {
     /** A probe from the host would say nothing about a name or an address that only containers know. */
     private static boolean isInContainerNetwork(NodeLayout layout) {
         String host = new Endpoint(new MemberUrls(layout.spec()).advertisePeers(layout.member())).host();
-        return layout.node().isContainer() && !host.equals(layout.member().address());
+        return layout.runtime().isIsolated() && !host.equals(layout.member().address());
     }
 
     private static List<PeerLink> unknown(String from, Map<String, Endpoint> urls, String reason) {

@@ -7,7 +7,6 @@ import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.cluster.node.JoiningMember;
-import dev.quorate.cluster.node.MemberPrograms;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.model.spec.ClusterCertificates;
@@ -42,11 +41,8 @@ final class StatusOverSsh {
         if (layout.node().state() != ServiceStatus.State.RUNNING) {
             return Optional.empty();
         }
-        List<Object> words = new ArrayList<>(List.of(new MemberPrograms(layout.node()).directory()));
-        boolean unpublished = layout.member()
-                .container()
-                .filter(container -> container.endpoint().isEmpty())
-                .isPresent();
+        List<Object> words = new ArrayList<>(List.of(layout.node().programs().directory()));
+        boolean unpublished = layout.runtime().servesOnlyInside(layout.member());
         words.add(
                 unpublished
                         ? layout.node()

@@ -1,8 +1,7 @@
 package dev.quorate.diagnosis.evidence;
 
-import dev.quorate.change.step.host.CheckContainer;
-import dev.quorate.change.step.host.CheckManifest;
 import dev.quorate.change.step.host.CheckOtherEtcd;
+import dev.quorate.cluster.node.MemberDefinition;
 import dev.quorate.cluster.node.MemberManifest;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.SeparateRestore;
@@ -40,24 +39,12 @@ public record ExternalManagement(
         if (other.isPresent() && other.get().inspect() instanceof StepState.Blocked blocked) {
             return new ExternalManagement(Optional.of(blocked), true, Optional.empty(), false, Optional.empty());
         }
-        if (layout.node().isContainer()
-                && new CheckContainer(layout.node(), true).inspect() instanceof StepState.Blocked blocked) {
-            return new ExternalManagement(Optional.of(blocked), false, Optional.empty(), false, Optional.empty());
-        }
-        if (!layout.node().isPod()) {
-            return OWN;
-        }
-        Optional<MemberManifest> manifest = MemberManifest.on(layout.host());
-        StepState state =
-                manifest.isEmpty() ? MemberManifest.missing() : new CheckManifest(layout, true).judge(manifest.get());
+        MemberDefinition definition = layout.runtime().definition(layout);
         return new ExternalManagement(
-                state instanceof StepState.Blocked blocked ? Optional.of(blocked) : Optional.empty(),
+                definition.obstacle(),
                 false,
-                manifest.map(found -> found.files().current())
-                        .filter(file -> !file.equals(layout.spec().service().file())),
+                definition.movedTo(),
                 data.isPresent() && MemberData.beganAlone(layout.node(), data.get()),
-                manifest.isEmpty()
-                        ? Optional.empty()
-                        : SeparateRestore.of(layout, manifest.get().content()));
+                definition.restored());
     }
 }

@@ -42,11 +42,11 @@ public final class MemberData {
     }
 
     /**
-     * Whether {@code node} is a pod whose {@code data} has never had another member. A removal or {@code force-new-cluster} would have
+     * Whether {@code node} can start alone, and its {@code data} has never had another member. A removal or {@code force-new-cluster} would have
      * left a trace in the database, and a restore a raft snapshot whose index is the number of members.
      */
     public static boolean beganAlone(Node node, DataDirectory data) throws InterruptedException {
-        return node.isPod()
+        return node.runtime().guardDefinition(node).isPresent()
                 && data.database()
                         .map(MemberDatabase::cluster)
                         .filter(cluster -> cluster.members().size() <= 1 && cluster.removed() == 0)

@@ -2,9 +2,8 @@ package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.backup.schedule.ScheduleStatus;
-import dev.quorate.change.stages.MemberSteps;
-import dev.quorate.change.step.member.EditScope;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
@@ -59,11 +58,11 @@ public record MemberFindings(
 
     private static List<String> differences(NodeLayout layout) throws InterruptedException {
         List<String> differences = new ArrayList<>();
-        if (differs(MemberSteps.writeConfiguration(layout, "", EditScope.EVERYTHING))) {
+        if (differs(layout.runtime().writeConfiguration(layout, "", EditScope.EVERYTHING))) {
             differences.add("etcd's configuration");
         }
-        if (differs(MemberSteps.writeUnit(layout, EditScope.EVERYTHING))) {
-            differences.add(layout.node().isPod() ? "its manifest" : "the unit");
+        if (differs(layout.runtime().writeService(layout, EditScope.EVERYTHING))) {
+            differences.add(layout.runtime().definitionName());
         }
         return differences;
     }

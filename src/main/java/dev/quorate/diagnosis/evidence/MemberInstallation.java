@@ -5,7 +5,6 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.cluster.node.Listeners;
-import dev.quorate.cluster.node.MemberPrograms;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.format.datadir.RaftSnapshots;
 import dev.quorate.model.nodeconfig.Setting;
@@ -35,9 +34,9 @@ public record MemberInstallation(
                 new RaftSnapshots(node.host().files().list(node.data().resolve("snap"))).newestIndex(Long.MAX_VALUE);
         boolean ended = service == ServiceStatus.State.DEAD || service == ServiceStatus.State.STOPPED;
         return new MemberInstallation(
-                new MemberPrograms(node).version(),
+                node.programs().version(),
                 index,
-                ended && !node.isContainer() ? portHolders(node) : List.of(),
+                ended && !node.runtime().isIsolated() ? portHolders(node) : List.of(),
                 ended ? ownerRepair(node) : Optional.empty());
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.adoption.HostAdopter;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
@@ -75,7 +76,7 @@ public record UnknownCluster(String name, List<String> hosts, String flags, Stri
     public UnknownCluster asFound(ClusterSpec found, EtcdSettings settings) {
         boolean lacks = found.tls().clients() == TlsMode.MUTUAL
                 && settings.tls().certificate().isEmpty()
-                && !found.service().hasPods();
+                && MemberOwner.of(found).issuer() != MemberOwner.Issuer.KUBEADM;
         return lacks ? new UnknownCluster(name, hosts, flags + " --copy-certificate", connection) : this;
     }
 

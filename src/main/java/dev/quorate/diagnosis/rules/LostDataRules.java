@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.rules;
 
 import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
@@ -16,7 +17,6 @@ import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.session.health.SizeLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -190,7 +190,7 @@ final class LostDataRules {
         Advice restore = evidence.site()
                 .kubernetes()
                 .pods()
-                .map(cluster -> evidence.advise(Action.REBUILD_NODES, KubeadmJob.adoptAgain(cluster)))
+                .map(cluster -> evidence.advise(Action.REBUILD_NODES, MemberOwner.adoptAgain(cluster)))
                 .orElseGet(() -> evidence.advise(
                         Action.RESTORE_ON_NEW_HOSTS,
                         snapshot.map(rebuild::word).orElse("FILE"),

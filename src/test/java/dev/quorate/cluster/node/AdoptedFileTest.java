@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
-import dev.quorate.change.stages.MemberSteps;
 import dev.quorate.change.step.host.RemoveMemberFiles;
-import dev.quorate.change.step.member.EditScope;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
@@ -100,10 +98,12 @@ class AdoptedFileTest {
     void aRepairKeepsAnOptionThatOnlyTheHostHas() throws Exception {
         Files.writeString(settings, "\nETCD_MAX_WALS=9\n", StandardOpenOption.APPEND);
 
-        assertThat(MemberSteps.writeConfiguration(layout, "", EditScope.ESSENTIALS)
+        assertThat(layout.runtime()
+                        .writeConfiguration(layout, "", EditScope.ESSENTIALS)
                         .inspect())
                 .isEqualTo(StepState.done());
-        assertThat(MemberSteps.writeConfiguration(layout, "", EditScope.EVERYTHING)
+        assertThat(layout.runtime()
+                        .writeConfiguration(layout, "", EditScope.EVERYTHING)
                         .inspect())
                 .isInstanceOfSatisfying(
                         StepState.Needed.class,
@@ -115,7 +115,8 @@ class AdoptedFileTest {
         unit("etcd", "WorkingDirectory=%s\nEnvironmentFile=%s\nExecStart=%s".formatted(root, settings, program));
         Files.writeString(settings, "\nETCD_DATA_DIR=data\n", StandardOpenOption.APPEND);
 
-        assertThat(MemberSteps.writeConfiguration(layout, "", EditScope.EVERYTHING)
+        assertThat(layout.runtime()
+                        .writeConfiguration(layout, "", EditScope.EVERYTHING)
                         .inspect())
                 .isEqualTo(StepState.done());
     }
@@ -221,7 +222,7 @@ class AdoptedFileTest {
     }
 
     private Step joining() {
-        return MemberSteps.writeConfiguration(layout.withoutData(), "", EditScope.ESSENTIALS);
+        return layout.withoutData().runtime().writeConfiguration(layout.withoutData(), "", EditScope.ESSENTIALS);
     }
 
     private void unit(String name, String lines) throws IOException {

@@ -7,6 +7,7 @@ import dev.quorate.cluster.binary.InstalledEtcd;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeHost;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -31,7 +32,7 @@ class MemberMoveTest {
         return new Node(
                 "etcd1",
                 new FakeHost("etcd1"),
-                "etcd",
+                ServiceSpec.PROCESSES,
                 new InstalledEtcd(Path.of("/usr/bin/etcd"), new EtcdVersion(3, 5, 30)),
                 new Node.Configuration(
                         ConfigurationForm.YAML_FILE,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.runtime.process.MemberProcesses;
 import dev.quorate.cluster.node.HostNeeds.Neighbour;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.spec.ClusterSpec;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.x509.CertificateAuthority;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.runtime.process.MemberProcesses;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterCertificates;

@@ -101,7 +101,7 @@ final class SshHost implements Host {
 
     @Override
     public Services services() {
-        return new UnitsAndPods(this);
+        return new SystemdServices(this);
     }
 
     @Override

@@ -44,7 +44,7 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
                     "this host runs " + kernel + ", but only Linux hosts are supported", "use a Linux host");
         }
         HostFindings verdict = new HostFindings();
-        if (node.isContainer()) { // its user, ports and names are not those of the host
+        if (node.runtime().isIsolated()) { // its user, ports and names are not those of the host
             if (judgeStorage(verdict)) {
                 judgeData(verdict);
             }

@@ -1,8 +1,10 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.cluster.hosts.OtherEtcd;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -20,9 +22,9 @@ import java.util.stream.Stream;
  */
 public record CheckOtherEtcd(NodeLayout layout) implements CheckStep {
 
-    /** Empty for members that are processes of this machine, or containers: see {@link CheckContainer}. */
+    /** Empty for members that do not share the ports and directories of a host. */
     public static Optional<Step> of(NodeLayout layout) {
-        return layout.spec().service().onHosts() && !layout.node().isContainer()
+        return layout.runtime().hasSshHosts() && !layout.runtime().isIsolated()
                 ? Optional.of(new CheckOtherEtcd(layout))
                 : Optional.empty();
     }
@@ -46,9 +48,10 @@ public record CheckOtherEtcd(NodeLayout layout) implements CheckStep {
                 .text();
         // A member that is installed has replaced what only leftovers show, and may use the other's certificates as
         // they are.
-        boolean installed = node.isPod() || report.lines().anyMatch("unit"::equals);
+        MemberOwner owner = layout.runtime().owner();
+        boolean installed = !owner.allows(OwnerTask.CREATE) || report.lines().anyMatch("unit"::equals);
         for (OtherEtcd other : OtherEtcd.parse(report)) {
-            if (node.isPod() && other.owner() == OtherEtcd.Owner.KUBEADM) {
+            if (owner.issuer() == MemberOwner.Issuer.KUBEADM && other.owner() == OtherEtcd.Owner.KUBEADM) {
                 continue; // the member itself
             }
             Optional<String> shared = other.sure() || !installed ? shared(other, node, installed) : Optional.empty();

@@ -3,6 +3,7 @@ package dev.quorate.change.step.host;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.OwnerTask;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,8 +34,7 @@ public final class Leftovers {
                 .toList();
         List<String> logs = logs(node);
         if ((places.isEmpty() && logs.isEmpty())
-                || node.isPod()
-                || node.isContainer()
+                || !node.runtime().owner().allows(OwnerTask.CREATE)
                 || isConfiguredFor(node, token)) {
             return List.of();
         }

@@ -3,6 +3,7 @@ package dev.quorate.change.step.member;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
@@ -14,6 +15,7 @@ import dev.quorate.session.health.ClusterState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Moves the data of a member to another data directory of its host. The member is stopped for it, and must be started again
@@ -31,7 +33,7 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
 
     private static final Duration LIMIT = Duration.ofHours(2);
     private static final ShellScript MOVE = ShellScript.file("move-data", "move the data of the member");
-    private static final ShellScript DISABLE = ShellScript.file("disable-service", "disable the unit");
+
     private static final ShellScript ROOM = ShellScript.file("room-to-move", "compare the data with the free space");
 
     @Override
@@ -98,8 +100,9 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
         }
         // also if it has ended: systemd may be about to start it again, while its data is moved
         stop().apply();
-        if (former.hasUnit()) {
-            former.host().run(DISABLE.changes(former.service())).orThrow();
+        Optional<MemberRuntime.StartControl> control = former.runtime().startControl(former);
+        if (control.isPresent()) {
+            former.host().run(control.get().disable()).orThrow();
         }
         node.host().run(moving()).orThrow();
     }

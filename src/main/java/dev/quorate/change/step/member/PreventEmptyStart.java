@@ -2,6 +2,7 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.StartGuard;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;
@@ -39,7 +40,7 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
     /** An adopted member gets only the drop-in: the tools of its owners would restart it if its files changed. So would the kubelet. */
     @Override
     protected StartGuard.Presence find() throws InterruptedException {
-        boolean editable = !layout.adopted() && !node.isPod() && !node.isContainer();
+        boolean editable = !layout.adopted() && node.runtime().owner().allows(OwnerTask.CREATE);
         List<Path> files = Stream.of(
                         node.configuration().file(), layout.spec().service().file())
                 .distinct()
@@ -52,7 +53,9 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
         if (!found.hasLog() && !node.joined()) {
             return StepState.unknownUntil(StartMember.TITLE);
         }
-        if (!found.hasLog() && node.hasUnit() && node.status().alive()) {
+        if (!found.hasLog()
+                && node.runtime().startControl(node).isPresent()
+                && node.status().alive()) {
             // The drop-in would refuse the next start of a member that keeps its log elsewhere.
             String reason = "the member is running and has no write-ahead log in " + node.logDirectory();
             return required

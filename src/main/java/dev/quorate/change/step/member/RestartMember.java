@@ -178,7 +178,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         Optional<ClusterState> before =
                 look().filter(state -> !rules.outage() || state.votes().present());
         if (before.isEmpty()) {
-            node.host().services().restart(node.service());
+            node.services().restart(node.service());
             // for a moment the process is still the shell that starts etcd
             cluster.patience().until(() -> find() instanceof StepState.Done);
             return;
@@ -186,7 +186,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         requireVotes(before.get());
         try (EtcdClient client = cluster.connect()) {
             MoveLeader.handOver(client, before.get(), node.nameIn(before.get()));
-            node.host().services().restart(node.service());
+            node.services().restart(node.service());
             await(client, before.get());
         }
     }

@@ -61,7 +61,7 @@ public final class RestartUnresponsiveMember implements Step {
 
     @Override
     public void apply() throws InterruptedException {
-        node.host().services().restart(node.service());
+        node.services().restart(node.service());
         restarted = true;
     }
 }

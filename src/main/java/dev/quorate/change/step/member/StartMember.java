@@ -157,7 +157,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         if (found.refusal().isPresent()) {
             throw found.refusal().get().failure();
         }
-        Services services = node.host().services();
+        Services services = node.services();
         if (found.state() == State.PAUSED) {
             services.resume(node.service());
             return;

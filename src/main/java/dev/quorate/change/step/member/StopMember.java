@@ -1,7 +1,6 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.cluster.node.JoiningMember;
@@ -62,13 +61,9 @@ public final class StopMember implements Step {
             case PAUSED -> StepState.needed("paused");
             case STOPPED, DEAD ->
                 status.startPending()
-                        ? StepState.needed(starter() + " is about to start etcd")
+                        ? StepState.needed(node.runtime().starter(node) + " is about to start etcd")
                         : StepState.done("not running");
         };
-    }
-
-    private String starter() {
-        return node.container().map(ContainerName::engine).orElse(node.isPod() ? "the kubelet" : "systemd");
     }
 
     private Optional<StepState.Blocked> refusal() throws InterruptedException {
@@ -96,6 +91,6 @@ public final class StopMember implements Step {
                 throw refusal.failure();
             });
         }
-        node.host().services().stop(node.service());
+        node.services().stop(node.service());
     }
 }

@@ -5,9 +5,11 @@ import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.WantedFile;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OtherForms;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.RenderedFile;
@@ -48,6 +50,14 @@ public final class WriteNodeConfig extends InformedStep<WriteNodeConfig.Found> {
         this.node = node;
         this.wanted = file.map(rendered -> new WantedFile(node.host(), rendered, node.joined(), meaning));
         this.others = others;
+    }
+
+    /** The step for the configuration file of {@code layout}, if it has one. */
+    public static Step of(NodeLayout layout, String mark) {
+        ContentComparison meaning = WantedFile.foundedElsewhere(layout, layout.configurationFile());
+        return AdoptedFileGuard.around(
+                new WriteNodeConfig(layout.node(), layout.configurationFile(), layout.otherForms(mark), meaning),
+                layout);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -169,14 +170,15 @@ public final class AdoptCommands implements CommandGroup {
         }
         Path directory = home.cluster(spec.name());
         EtcdSettings.Tls copied = new MemberLogin(spec, directory).copy(hosts, line.get(ADDRESSES));
-        String whose = spec.service().hasPods() ? "kubeadm's health checks" : "a member";
+        String whose =
+                MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM ? "kubeadm's health checks" : "a member";
         line.note("copied the certificate and key of " + whose + " to " + directory);
         return Optional.of(copied);
     }
 
     /** kubeadm gives operators no certificate for etcd. An earlier copy is replaced, because kubeadm may have renewed it. */
     private boolean needsCopy(ClusterSpec spec) {
-        return spec.service().hasPods()
+        return MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM
                 && offered.apply(spec.name())
                         .tls()
                         .certificate()

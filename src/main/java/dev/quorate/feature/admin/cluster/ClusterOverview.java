@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
@@ -35,7 +36,7 @@ final class ClusterOverview {
     }
 
     private static String caption(ClusterSpec spec) {
-        if (spec.service().hasPods()) {
+        if (MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM) {
             return "%s: etcd %s in kubeadm static pods, data in %s; certificates: managed by kubeadm, in %s"
                     .formatted(
                             spec.name(),

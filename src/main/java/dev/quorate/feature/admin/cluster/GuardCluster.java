@@ -33,7 +33,9 @@ record GuardCluster(RestartRules rules) implements ClusterOperation {
                     cluster.spec().name() + " was not built or adopted on this machine",
                     "build the cluster with 'cluster up', or adopt it with 'cluster adopt'");
         }
-        if (cluster.spec().service().hasPods() && cluster.all().size() == 1) {
+        if (cluster.all().size() == 1
+                && OperationContext.nodes(cluster.all()).stream()
+                        .anyMatch(node -> node.runtime().guardDefinition(node).isPresent())) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "the only member of %s is a static pod, which cannot be prevented from starting without its data"

@@ -7,6 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -51,10 +52,10 @@ record MemberLogin(ClusterSpec spec, Path directory) {
         ClusterCertificates.Pair ofKubeadm = new ClusterCertificates.Pair(
                 files.authority().resolveSibling("healthcheck-client.crt"),
                 files.authority().resolveSibling("healthcheck-client.key"));
-        ClusterCertificates.Pair own =
-                spec.service().hasPods() && host.files().stat(ofKubeadm.key()).isPresent()
-                        ? ofKubeadm
-                        : files.forLogin(member).orElseThrow();
+        ClusterCertificates.Pair own = MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM
+                        && host.files().stat(ofKubeadm.key()).isPresent()
+                ? ofKubeadm
+                : files.forLogin(member).orElseThrow();
         return new EtcdSettings.Tls(
                 copy(host, files.authority(), directory.resolve("member-ca.crt")),
                 copy(host, own.certificate(), new ClusterDirectory(directory).memberCertificate()),

@@ -9,6 +9,8 @@ import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -17,7 +19,6 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
-import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
@@ -93,7 +94,7 @@ final class MigrateCommands implements CommandGroup {
 
     private void move(Invocation line, MemberMigration migration, String member, PlanOptions options) throws Exception {
         KnownCluster before = changes.choice().cluster(line, name(line));
-        KubeadmJob.MOVE.refuseFor(before.spec());
+        MemberOwner.require(OwnerTask.MOVE, before.spec());
         RollingChange.requireNone(changes.operations().get(), before);
         KnownCluster moved = migration.to(before, member);
         NodeSpec wanted = moved.member(member);

@@ -77,8 +77,7 @@ final class RecordRestart implements Step {
         for (Node node : nodes) {
             processes.put(
                     node.name(),
-                    node.host()
-                            .services()
+                    node.services()
                             .status(node.service())
                             .process()
                             .map(ServiceStatus.Running::pid)

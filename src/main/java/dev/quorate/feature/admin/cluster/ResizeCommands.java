@@ -6,13 +6,14 @@ import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
-import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import java.util.List;
@@ -57,7 +58,7 @@ final class ResizeCommands implements CommandGroup {
     private void grow(Invocation line) throws Exception {
         NodeSpec member = NodeSpec.parse(line.get(NEW_MEMBER));
         KnownCluster cluster = changes.choice().cluster(line);
-        KubeadmJob.ADD.refuseFor(cluster.spec());
+        MemberOwner.require(OwnerTask.ADD, cluster.spec());
         KnownCluster larger = cluster.spec().member(member.name()).equals(Optional.of(member))
                 ? cluster
                 : cluster.with(text -> text.withMember(member));

@@ -4,7 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.change.step.host.KeepRecord;
@@ -43,8 +43,8 @@ record RestartMembers(Set<String> members, RestartRules rules, boolean resumed) 
     }
 
     @Override
-    public ContainerSupport containerSupport() {
-        return ContainerSupport.CONTROLS;
+    public MemberAccess access() {
+        return MemberAccess.CONTROLS;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.hosts;
 
-import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.ssh.SshSettings;
 import dev.quorate.adapter.remote.ssh.Sudo;
 import dev.quorate.base.failure.ExitCode;
@@ -8,6 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.HostSettings;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.model.spec.ClusterSpec;
@@ -52,14 +52,15 @@ final class HostChoice {
         return List.copyOf(hosts.values());
     }
 
-    /** The containers of the cluster's members, by member name. */
-    Map<String, ContainerName> containers(Values line) {
-        Map<String, ContainerName> containers = new LinkedHashMap<>();
-        clusterFile(line).map(ClusterFile::load).stream()
-                .flatMap(cluster -> cluster.members().stream())
-                .forEach(member ->
-                        member.container().ifPresent(container -> containers.put(member.name(), container.id())));
-        return containers;
+    /** The logs of the cluster's members that the journal does not have, by member name. */
+    Map<String, MemberRuntime.ServiceLog> ownLogs(Values line) {
+        Map<String, MemberRuntime.ServiceLog> logs = new LinkedHashMap<>();
+        clusterFile(line)
+                .map(ClusterFile::load)
+                .ifPresent(cluster -> cluster.members()
+                        .forEach(member ->
+                                MemberRuntime.of(cluster).log(member).ifPresent(log -> logs.put(member.name(), log))));
+        return logs;
     }
 
     private Optional<Path> clusterFile(Values line) {
@@ -77,7 +78,7 @@ final class HostChoice {
     }
 
     private SshSettings settings(ClusterSpec spec, NodeSpec member) {
-        if (!spec.service().onHosts()) {
+        if (!MemberRuntime.of(spec).hasSshHosts()) {
             Path directory =
                     new ClusterDirectory(home.cluster(spec.name())).members().resolve(member.name());
             throw OperatorException.of(

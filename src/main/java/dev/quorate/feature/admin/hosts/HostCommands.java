@@ -164,7 +164,7 @@ public final class HostCommands implements CommandGroup {
                 line.get(LINES),
                 line.get(SINCE),
                 line.get(FOLLOW),
-                line.get(UNIT).equals("etcd") ? choice.containers(line) : Map.of());
+                line.get(UNIT).equals("etcd") ? choice.ownLogs(line) : Map.of());
         List<SshSettings> hosts = withSudo(line);
         Journals journals = new Journals(connections.get(), line, hosts);
         if (request.follow()) {

@@ -61,7 +61,7 @@ final class JournalTail {
 
     /** Returns when a signal has ended journalctl. */
     private void once() throws InterruptedException {
-        if (request.containers().containsKey(host.name())) {
+        if (request.ownLogs().containsKey(host.name())) {
             pod.follow(merging::add, note);
         }
         Taking taking = new Taking();

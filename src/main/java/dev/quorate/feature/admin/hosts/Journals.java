@@ -1,12 +1,12 @@
 package dev.quorate.feature.admin.hosts;
 
 import dev.quorate.adapter.remote.CommandResult;
-import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ssh.SshHosts;
 import dev.quorate.adapter.remote.ssh.SshSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.View;
 import java.time.Duration;
@@ -30,11 +30,15 @@ final class Journals {
     /**
      * Which entries to show.
      *
-     * @param containers by the name of the member; their logs are read in place of the journal
+     * @param ownLogs by the name of the member; they are read in place of the journal
      * @param since a time as journalctl accepts it, or a duration such as {@code 10m}
      */
     record Request(
-            String unit, int lines, Optional<String> since, boolean follow, Map<String, ContainerName> containers) {
+            String unit,
+            int lines,
+            Optional<String> since,
+            boolean follow,
+            Map<String, MemberRuntime.ServiceLog> ownLogs) {
 
         Request(String unit, int lines, Optional<String> since, boolean follow) {
             this(unit, lines, since, follow, Map.of());
@@ -88,7 +92,7 @@ final class Journals {
     }
 
     private List<LogEntry> entries(SshSettings host, Request request) throws InterruptedException {
-        if (request.containers().containsKey(host.name())) {
+        if (request.ownLogs().containsKey(host.name())) {
             return new PodLog(connections.host(host), request).entries();
         }
         CommandResult result = connections.host(host).run(request.command());

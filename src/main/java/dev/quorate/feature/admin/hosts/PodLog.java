@@ -1,8 +1,6 @@
 package dev.quorate.feature.admin.hosts;
 
 import dev.quorate.adapter.remote.CommandResult;
-import dev.quorate.adapter.remote.ContainerName;
-import dev.quorate.adapter.remote.Containers;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.PodLogLine;
 import dev.quorate.adapter.remote.ShellCommand;
@@ -10,6 +8,7 @@ import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.cluster.node.MemberRuntime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -53,7 +52,7 @@ final class PodLog {
     /** Passes on new entries until it is interrupted or the host is lost. A later call goes on after the last one. */
     void follow(Consumer<List<LogEntry>> sink, Consumer<String> note) throws InterruptedException {
         sink.accept(last.equals(Instant.MIN) ? entries() : after(last, ALL));
-        if (last.equals(Instant.MIN) && !request.containers().containsKey(host.name())) {
+        if (last.equals(Instant.MIN) && !request.ownLogs().containsKey(host.name())) {
             note.accept(host.name() + ": waiting for entries of the pod; " + DELETED);
         }
         while (true) {
@@ -65,10 +64,9 @@ final class PodLog {
     }
 
     private List<LogEntry> after(Instant time, int most) throws InterruptedException {
-        ContainerName container = request.containers().get(host.name());
-        List<PodLogLine> lines = container != null
-                ? new Containers(host).log(container, most)
-                : new StaticPods(host).log(request.unit() + StaticPods.SUFFIX, most);
+        MemberRuntime.ServiceLog own = request.ownLogs().get(host.name());
+        List<PodLogLine> lines =
+                own != null ? own.last(host, most) : new StaticPods(host).log(request.unit() + StaticPods.SUFFIX, most);
         last = lines.stream()
                 .map(PodLogLine::time)
                 .max(Comparator.naturalOrder())

@@ -10,6 +10,7 @@ import dev.quorate.change.step.member.RemoveStartGuard;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
@@ -37,7 +38,7 @@ record ManualStart(SharedServices shared) {
             List<NodeSpec> hosts = cluster.spec().members().stream()
                     .filter(member -> urls.list().stream().anyMatch(url -> member.isAt(new Endpoint(url).host())))
                     .toList();
-            if (cluster.spec().service().hasUnits()
+            if (MemberRuntime.of(cluster.spec()).installsOnHosts()
                     && !hosts.isEmpty()
                     && shared.operations()
                                     .change(cluster, new RemoveDropIn(hosts), PlanListener.NONE)

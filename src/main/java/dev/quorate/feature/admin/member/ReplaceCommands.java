@@ -4,6 +4,8 @@ import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -11,7 +13,6 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
-import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import java.util.List;
@@ -52,7 +53,7 @@ record ReplaceCommands(MemberChanges changes, EndpointReplacement withoutHosts) 
     private void replaceOnHosts(Invocation line) throws Exception {
         KnownCluster cluster = changes.choice().cluster(line);
         NodeSpec old = cluster.member(line.get(MemberChanges.MEMBER));
-        line.get(HOST).ifPresent(_ -> KubeadmJob.MOVE.refuseFor(cluster.spec()));
+        line.get(HOST).ifPresent(_ -> MemberOwner.require(OwnerTask.MOVE, cluster.spec()));
         KnownCluster changed = line.get(HOST)
                 .map(host -> cluster.with(text -> text.withAddress(old.name(), host)))
                 .orElse(cluster);

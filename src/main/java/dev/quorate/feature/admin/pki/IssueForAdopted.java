@@ -6,6 +6,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.certificate.IssueCertificates;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
@@ -27,7 +28,7 @@ record IssueForAdopted(String name, SharedServices shared, PassphraseSource pass
     /** Does nothing unless {@code cluster} was adopted and lacks certificates. */
     void runIfNeeded(Invocation line, KnownCluster cluster) throws Exception {
         PkiStore pki = cluster.pki(shared.clock());
-        if (!cluster.home().isAdopted() || cluster.spec().service().hasPods()) {
+        if (!cluster.home().isAdopted() || MemberOwner.of(cluster.spec()).issuer() == MemberOwner.Issuer.KUBEADM) {
             return;
         }
         for (ClusterAuthority authority : ClusterAuthority.of(cluster.spec())) {

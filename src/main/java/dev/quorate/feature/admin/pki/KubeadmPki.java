@@ -11,11 +11,12 @@ import dev.quorate.change.kubernetes.NodeCertificates;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.Quoting;
-import dev.quorate.model.spec.KubeadmJob;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +94,7 @@ record KubeadmPki(SharedServices shared) {
     void renew(Invocation line, CertificateRenewal.Choice choice) throws Exception {
         KnownCluster cluster = cluster();
         if (choice.authority()) {
-            KubeadmJob.REPLACE_CA.refuseFor(cluster.spec());
+            MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec());
         }
         choice.names().forEach(name -> requireKnown(name, cluster));
         KubeadmRenewal.Selection selection = (node, now) -> KubeadmCertificate.OF_ETCD.stream()

@@ -7,6 +7,8 @@ import dev.quorate.change.journal.RollingFlags;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.admin.pki.RotateAuthority.Phase;
 import dev.quorate.kernel.command.BadValueException;
@@ -18,7 +20,6 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.spec.ClusterCertificates;
-import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
@@ -75,7 +76,7 @@ final class RotationCommands implements CommandGroup {
     }
 
     void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
-        KubeadmJob.REPLACE_CA.refuseFor(cluster.spec());
+        MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec());
         new ClusterCertificates(cluster.spec()).requireUsed();
         AuthorityRotation rotation = new AuthorityRotation(cluster.pki(shared.clock()), shared.clock());
         requirePossible(rotation, order);

@@ -4,6 +4,7 @@ import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
@@ -72,7 +73,8 @@ final class Stores {
     boolean isOfKubeadm(Values line) {
         return keptFile(line)
                 .map(ClusterFile::read)
-                .filter(file -> file.faults().isEmpty() && file.spec().service().hasPods())
+                .filter(file ->
+                        file.faults().isEmpty() && MemberOwner.of(file.spec()).issuer() == MemberOwner.Issuer.KUBEADM)
                 .isPresent();
     }
 

@@ -1,25 +1,21 @@
 package dev.quorate.feature.observe.doctor;
 
-import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.backup.schedule.SeenSchedule;
 import dev.quorate.change.runner.OperationRunner;
-import dev.quorate.cluster.container.MemberContainer;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.HostReply;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.feature.observe.doctor.reading.HostReading;
 import dev.quorate.feature.observe.doctor.reading.HostReadings;
 import dev.quorate.kernel.plan.StepOutcome;
-import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterCertificates;
-import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.session.Sessions;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -40,8 +36,6 @@ record HostExamination(
         Supplier<ClusterHosts> hosts,
         Supplier<OperationRunner> operations,
         Clock clock) {
-
-    private static final ShellScript FORCE_FLAG = ShellScript.file("find-force-flag", "search the configuration");
 
     /**
      * Inspects the hosts, if the cluster in use has a cluster file.
@@ -69,7 +63,7 @@ record HostExamination(
                         .get()
                         .preview(cluster, new HostFileComparison(reached))
                         .outcomes();
-        return new HostReadings(cluster.spec().service().onHosts(), replies, drift);
+        return new HostReadings(MemberRuntime.of(cluster.spec()).hasSshHosts(), replies, drift);
     }
 
     private static HostReading read(NodeLayout layout, ClusterEvidence evidence) throws InterruptedException {
@@ -77,33 +71,9 @@ record HostExamination(
                 .filter(member -> member.name().equals(layout.member().name()))
                 .flatMap(member -> member.host().stream())
                 .findFirst();
-        if (layout.node().isContainer()) {
-            return ofContainer(layout, host);
-        }
-        return new HostReading(host, forceFlagFiles(layout), certificates(layout), ScheduleStatus.of(layout));
-    }
-
-    private static HostReading ofContainer(NodeLayout layout, Optional<HostEvidence> host) throws InterruptedException {
-        MemberContainer container =
-                MemberContainer.require(layout.host(), layout.node().container().orElseThrow());
-        List<String> forced = container
-                .settings()
-                .get(Setting.FORCE_NEW_CLUSTER)
-                .filter(Boolean::parseBoolean)
-                .map(_ -> "the container " + container.definition().id().name())
-                .stream()
-                .toList();
+        MemberRuntime.SettingRisks risks = layout.runtime().risks(layout);
         return new HostReading(
-                host, forced, certificates(layout), ScheduleStatus.of(layout), container.withoutVolume());
-    }
-
-    private static List<String> forceFlagFiles(NodeLayout layout) throws InterruptedException {
-        ServiceSpec service = layout.spec().service();
-        ShellCommand search = FORCE_FLAG.reads(
-                service.onHosts() ? service.unit() : "",
-                service.file(),
-                layout.node().configuration().file());
-        return layout.host().run(search).orThrow().text().lines().toList();
+                host, risks.forcedBy(), certificates(layout), ScheduleStatus.of(layout), risks.withoutVolume());
     }
 
     private static Map<Path, X509Certificate> certificates(NodeLayout layout) throws InterruptedException {

@@ -1,7 +1,7 @@
 package dev.quorate.feature.observe.doctor;
 
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterStages;
@@ -24,8 +24,8 @@ record HostFileComparison(Set<String> members) implements ClusterOperation {
     }
 
     @Override
-    public ContainerSupport containerSupport() {
-        return ContainerSupport.READS;
+    public MemberAccess access() {
+        return MemberAccess.READS;
     }
 
     @Override

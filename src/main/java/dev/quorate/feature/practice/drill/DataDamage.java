@@ -84,9 +84,9 @@ enum DataDamage implements Disaster {
                         () -> !filesWith(node, damaged).isEmpty(),
                         () -> {
                             drill.requireQuorumWithout(node);
-                            node.host().services().stop(node.service());
+                            node.services().stop(node.service());
                             overwrite(node, damaged, drill.keys().intactValue());
-                            node.host().services().start(node.service());
+                            node.services().start(node.service());
                         })));
     }
 

@@ -86,7 +86,7 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
 
     /** Kills a member, and keeps systemd from starting it again. */
     static void crash(Node node) throws InterruptedException {
-        Services services = node.host().services();
+        Services services = node.services();
         if (services.status(node.service()).alive()) {
             services.kill(node.service());
         }

@@ -4,6 +4,8 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Step;
@@ -20,7 +22,7 @@ final class DrillRules {
 
     static boolean isSandbox(KnownCluster cluster) {
         return cluster.spec().name().equals(ClusterFiles.PRACTICE)
-                && !cluster.spec().service().onHosts();
+                && !MemberRuntime.of(cluster.spec()).hasSshHosts();
     }
 
     /** {@code --yes} is typed out of habit, and does not say which cluster was meant. */
@@ -49,7 +51,7 @@ final class DrillRules {
     }
 
     static void requireFit(KnownCluster cluster, Drill drill) {
-        if (cluster.spec().service().hasPods() && drill.needsOwnHosts()) {
+        if (MemberOwner.of(cluster.spec()).issuer() == MemberOwner.Issuer.KUBEADM && drill.needsOwnHosts()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "the drill %s would change files that kubeadm manages".formatted(drill.word()),

@@ -1,6 +1,7 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
@@ -47,7 +48,7 @@ record HostLoss() implements Disaster {
 
     @Override
     public Optional<String> hint(ClusterSpec cluster, DrillRecord record) {
-        if (cluster.service().onHosts()) {
+        if (MemberRuntime.of(cluster).hasSshHosts()) {
             return Optional.of("the repair requires a spare host for each of these members: "
                     + String.join(", ", record.victims()));
         }

@@ -3,7 +3,9 @@ package dev.quorate.feature.practice.drill;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.TemporaryFlags;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.nodeconfig.Setting;
@@ -34,9 +36,27 @@ record ReplacedFile(NodeLayout member, Path path) {
 
     /** Undoes {@link #configure}. */
     static Step restoreConfiguration(NodeLayout member, DrillContext drill) {
-        return member.node().isPod()
-                ? new ReplacedManifest(member.node()).restore(drill)
-                : configuration(member).restore(drill);
+        return member.runtime()
+                .temporaryFlags(member.node())
+                .map(flags -> restoreFlags(flags, member.node(), drill))
+                .orElseGet(() -> configuration(member).restore(drill));
+    }
+
+    /** Stops the member if it still has the flags of the drill. Flags that were changed since stay. */
+    private static Step restoreFlags(TemporaryFlags flags, Node node, DrillContext drill) {
+        return new DrillStep(
+                "restore manifest",
+                node.name(),
+                "restart etcd with its original flags, unless they have been changed since",
+                flags::areRecorded,
+                () -> {
+                    if (flags.areInUse()) {
+                        drill.requireQuorumWithout(node);
+                        flags.restore();
+                        DrillContext.crash(node);
+                    }
+                    flags.forget();
+                });
     }
 
     private static RenderedFile optionsFile(NodeLayout member) {
@@ -48,8 +68,9 @@ record ReplacedFile(NodeLayout member, Path path) {
 
     /** Replaces the {@link #configuration} of {@code member} by one with {@code changed} options. */
     static void configure(NodeLayout member, Map<Setting, String> changed) throws InterruptedException {
-        if (member.node().isPod()) {
-            new ReplacedManifest(member.node()).configure(changed);
+        Optional<TemporaryFlags> flags = member.runtime().temporaryFlags(member.node());
+        if (flags.isPresent()) {
+            flags.get().set(changed);
             return;
         }
         ConfigurationSpec old = member.spec().configuration();
@@ -95,7 +116,7 @@ record ReplacedFile(NodeLayout member, Path path) {
 
     private void change(ShellCommand command) throws InterruptedException {
         member.host().run(command).orThrow();
-        if (member.spec().service().onHosts()
+        if (member.runtime().hasSshHosts()
                 && path.equals(member.spec().service().file())) {
             member.host()
                     .run(ShellCommand.changes("systemctl", "daemon-reload"))

@@ -51,7 +51,7 @@ record DisturbMember(Node node, Disturbance disturbance) implements Step {
 
     @Override
     public void apply() throws InterruptedException {
-        Services services = node.host().services();
+        Services services = node.services();
         switch (disturbance) {
             case KILL -> services.kill(node.service());
             case PAUSE -> services.pause(node.service());

@@ -8,6 +8,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.spec.ClusterSpec;
@@ -64,7 +65,7 @@ public final class Sandbox {
             return EarlierSandbox.in(home().directory()).map(earlier -> known(earlier.spec(design)));
         }
         KnownCluster known = KnownCluster.of(ClusterFile.read(file), home);
-        if (known.spec().service().onHosts()) {
+        if (MemberRuntime.of(known.spec()).hasSshHosts()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "the cluster named sandbox runs on hosts, so the sandbox commands cannot manage it",

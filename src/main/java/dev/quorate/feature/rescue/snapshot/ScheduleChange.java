@@ -3,7 +3,7 @@ package dev.quorate.feature.rescue.snapshot;
 import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.schedule.RemoveSchedule;
 import dev.quorate.change.schedule.SnapshotSchedule;
@@ -45,8 +45,8 @@ record ScheduleChange(Set<String> members, Optional<SnapshotSchedule> schedule) 
     }
 
     @Override
-    public ContainerSupport containerSupport() {
-        return ContainerSupport.READS;
+    public MemberAccess access() {
+        return MemberAccess.READS;
     }
 
     @Override

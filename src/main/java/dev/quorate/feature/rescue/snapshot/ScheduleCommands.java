@@ -12,6 +12,7 @@ import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.HostReply;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
@@ -138,7 +139,7 @@ record ScheduleCommands(
 
     private KnownCluster cluster(Invocation line) {
         KnownCluster cluster = choice.cluster(line);
-        if (!cluster.spec().service().onHosts()) {
+        if (!MemberRuntime.of(cluster.spec()).hasSshHosts()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     cluster.spec().name() + " runs on this machine without systemd, so a timer cannot be installed",

@@ -18,6 +18,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
@@ -167,7 +168,7 @@ class ArchiveStepsTest {
         Node node = new Node(
                 "etcd1",
                 host,
-                "etcd.service",
+                ServiceSpec.DEFAULT,
                 new InstalledEtcd(target, new EtcdVersion(3, 5, 16)),
                 new Node.Configuration(ConfigurationForm.FLAGS, Path.of("/etc/etcd.conf"), NodeSettings.NONE),
                 Optional.empty(),

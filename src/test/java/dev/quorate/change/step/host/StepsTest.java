@@ -29,6 +29,7 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -386,7 +387,7 @@ class StepsTest {
         return new Node(
                 "etcd1",
                 host,
-                "etcd",
+                ServiceSpec.PROCESSES,
                 new InstalledEtcd(ETCD, new EtcdVersion(3, 5, 30)),
                 new Node.Configuration(ConfigurationForm.YAML_FILE, CONFIGURATION, settings),
                 owner(),

@@ -15,6 +15,7 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
 import java.nio.file.Path;
@@ -110,7 +111,7 @@ class AwaitHealthyTest {
         return new Node(
                 host.name(),
                 host,
-                "etcd",
+                ServiceSpec.PROCESSES,
                 new InstalledEtcd(Path.of("/usr/bin/etcd"), new EtcdVersion(3, 5, 30)),
                 new Node.Configuration(
                         ConfigurationForm.YAML_FILE,

@@ -105,7 +105,7 @@ class CheckMembersTest {
         return new JoiningMember(new Node(
                 node.name(),
                 node.host(),
-                node.service(),
+                node.definition(),
                 node.program(),
                 new Node.Configuration(
                         node.configuration().form(), node.configuration().file(), changed),

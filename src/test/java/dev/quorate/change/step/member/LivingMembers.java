@@ -11,6 +11,7 @@ import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ final class LivingMembers {
         return new JoiningMember(new Node(
                 name,
                 host,
-                "etcd",
+                ServiceSpec.PROCESSES,
                 new InstalledEtcd(Path.of("/usr/bin/etcd"), version),
                 new Node.Configuration(ConfigurationForm.YAML_FILE, Path.of("/etc/etcd/etcd.yaml"), settings),
                 Optional.empty(),

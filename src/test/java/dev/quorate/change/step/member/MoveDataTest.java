@@ -12,6 +12,7 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeHost;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -90,7 +91,7 @@ class MoveDataTest {
         return new Node(
                 "etcd1",
                 host,
-                "etcd.service",
+                ServiceSpec.DEFAULT,
                 new InstalledEtcd(Path.of("/usr/bin/etcd"), new EtcdVersion(3, 5, 30)),
                 new Node.Configuration(
                         ConfigurationForm.YAML_FILE,

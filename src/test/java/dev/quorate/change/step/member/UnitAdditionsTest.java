@@ -3,6 +3,7 @@ package dev.quorate.change.step.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.change.runtime.systemd.WriteUnit;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;

@@ -13,6 +13,8 @@ import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.feature.admin.cluster.upgrade.VersionHop.Direction;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
@@ -20,7 +22,6 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
-import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
 import java.util.function.Supplier;
@@ -93,7 +94,7 @@ public final class UpgradeCommands implements CommandGroup {
     }
 
     void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
-        KubeadmJob.CHANGE_VERSION.refuseFor(cluster.spec());
+        MemberOwner.require(OwnerTask.CHANGE_VERSION, cluster.spec());
         Direction direction = order.kind() == ChangeOrder.Kind.UPGRADE ? Direction.UP : Direction.DOWN;
         EtcdVersion target = UpgradePath.version(order.arguments().getFirst());
         try (EtcdClient client = clients.connect(operations.get().connection(cluster))) {

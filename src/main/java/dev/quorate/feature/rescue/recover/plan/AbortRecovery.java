@@ -4,7 +4,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.RecordCluster;
@@ -132,8 +132,8 @@ final class AbortRecovery implements ClusterOperation {
     }
 
     @Override
-    public ContainerSupport containerSupport() {
-        return ContainerSupport.CONTROLS;
+    public MemberAccess access() {
+        return MemberAccess.CONTROLS;
     }
 
     @Override

@@ -5,6 +5,8 @@ import dev.quorate.change.kubernetes.KubeadmRenewal;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -12,7 +14,6 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.ClusterCertificates;
-import dev.quorate.model.spec.KubeadmJob;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
@@ -61,7 +62,7 @@ public final class CertificateRecoveryCommands implements CommandGroup {
         KnownCluster cluster = choice.cluster(line);
         new ClusterCertificates(cluster.spec()).requireUsed();
         line.get(RecoveryCommands.WITHOUT).forEach(cluster::member);
-        if (cluster.spec().service().hasPods()) {
+        if (MemberOwner.of(cluster.spec()).issuer() == MemberOwner.Issuer.KUBEADM) {
             renewWithKubeadm(line, cluster);
         } else {
             issueHere(line, cluster);
@@ -80,7 +81,7 @@ public final class CertificateRecoveryCommands implements CommandGroup {
 
     private void renewWithKubeadm(Invocation line, KnownCluster cluster) throws Exception {
         if (line.get(NEW_CA)) {
-            KubeadmJob.REPLACE_CA.refuseFor(cluster.spec());
+            MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec());
         }
         shared.operations()
                 .run(

@@ -3,12 +3,11 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.adapter.etcd.Advisories;
 import dev.quorate.adapter.etcd.Advisory;
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.cluster.node.MemberPrograms;
+import dev.quorate.cluster.node.ForcedStart;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
-import dev.quorate.model.nodeconfig.Setting;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,12 +40,12 @@ record CheckInPlace(String cluster, Node member, List<Node> nodes, int voters) i
 
     @Override
     public StepState inspect() throws InterruptedException {
-        if (member.isPod() && member.settings().path(Setting.WAL_DIR).isPresent()) {
-            return StepState.blocked(
-                    "a static pod with wal-dir cannot be recovered in place", "run the command without --in-place");
+        Optional<String> obstacle = member.runtime().forcedStart(member).flatMap(ForcedStart::obstacle);
+        if (obstacle.isPresent()) {
+            return StepState.blocked(obstacle.get(), "run the command without --in-place");
         }
-        EtcdVersion version = member.isPod()
-                ? new MemberPrograms(member).version().orElse(member.program().version())
+        EtcdVersion version = member.programs().mayDiffer()
+                ? member.programs().version().orElse(member.program().version())
                 : member.program().version();
         Optional<String> problem = unfit(version);
         return problem.isPresent()

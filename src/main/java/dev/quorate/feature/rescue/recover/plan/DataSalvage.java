@@ -49,7 +49,7 @@ record DataSalvage(Survivor survivor, HostRestoreTools tools) {
     }
 
     static Path workDirectory(Node node) throws InterruptedException {
-        return MemberStorage.of(node, "survivor").getFirst().copied();
+        return MemberStorage.workDirectory(node);
     }
 
     /** Runs etcd alone on the data in {@code directory} until it has applied its log. */

@@ -1,7 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.FenceMember;
 import dev.quorate.cluster.home.KnownCluster;
@@ -48,8 +48,8 @@ final class FenceCluster implements ClusterOperation {
     }
 
     @Override
-    public ContainerSupport containerSupport() {
-        return ContainerSupport.CONTROLS;
+    public MemberAccess access() {
+        return MemberAccess.CONTROLS;
     }
 
     @Override

@@ -8,8 +8,11 @@ import dev.quorate.change.step.host.CheckBinaries;
 import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
@@ -29,8 +32,8 @@ import java.util.stream.Collectors;
 record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) implements RecoveryOperation {
     /** @throws OperatorException if systemd does not run the members, or {@code survivor} is left out */
     ForceInPlace {
-        if (!cluster.spec().service().onHosts()
-                || cluster.spec().service().hasContainers()
+        if (!MemberRuntime.of(cluster.spec()).hasSshHosts()
+                || !MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)
                 || !recovery.members(cluster.spec()).contains(survivor)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

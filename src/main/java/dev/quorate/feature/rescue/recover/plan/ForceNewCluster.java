@@ -2,7 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
@@ -60,8 +60,8 @@ final class ForceNewCluster implements RecoveryOperation {
     }
 
     @Override
-    public ContainerSupport containerSupport() {
-        return ContainerSupport.CONTROLS;
+    public MemberAccess access() {
+        return MemberAccess.CONTROLS;
     }
 
     @Override

@@ -36,7 +36,7 @@ record HostRestoreTools(EtcdBinaries binaries) {
      * @param free a directory on the host that the program may be copied to
      */
     Path etcd(Node node, Path free) throws InterruptedException {
-        MemberPrograms programs = new MemberPrograms(node);
+        MemberPrograms programs = node.programs();
         try {
             return programs.provide("etcd", free).resolve(node.program().etcd().getFileName());
         } catch (OperatorException e) {
@@ -52,9 +52,11 @@ record HostRestoreTools(EtcdBinaries binaries) {
     private static Optional<RestoreTool> ofMember(Node node, Path free) throws InterruptedException {
         EtcdVersion version = node.program().version();
         try {
-            Path directory = new MemberPrograms(node).provide(RestoreTool.nameIn(version), free);
+            Path directory = node.programs().provide(RestoreTool.nameIn(version), free);
             return RestoreTool.in(directory, node.host())
-                    .filter(tool -> node.isPod() ? tool.bumps() == RestoreTool.bumps(version) : fits(tool, version));
+                    .filter(tool -> node.programs().mayDiffer()
+                            ? tool.bumps() == RestoreTool.bumps(version)
+                            : fits(tool, version));
         } catch (OperatorException e) {
             if (e.failure().exitCode() != ExitCode.ERROR) {
                 throw e;

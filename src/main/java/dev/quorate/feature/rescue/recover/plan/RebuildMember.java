@@ -2,12 +2,11 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.RemovalStages;
 import dev.quorate.change.stages.ReplaceMember;
-import dev.quorate.change.step.host.CheckManifest;
 import dev.quorate.change.step.member.MoveLeader;
-import dev.quorate.change.step.member.RevertDataDirectory;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
@@ -64,8 +63,8 @@ record RebuildMember(ReplaceMember replacement, ApiServers apiServers) implement
     }
 
     @Override
-    public ContainerSupport containerSupport() {
-        return ContainerSupport.CONTROLS;
+    public MemberAccess access() {
+        return MemberAccess.CONTROLS;
     }
 
     @Override
@@ -75,7 +74,8 @@ record RebuildMember(ReplaceMember replacement, ApiServers apiServers) implement
         // An API server that uses only this member has cached its wrong data, or has crashed without it.
         Stage restart = apiServers.restartUsersOf(member());
         // Only the isolation reverts a manifest, and a member that has left already is not isolated.
-        Stage check = Stage.of(CheckManifest.of(cluster.layout(replacement.member(), State.NEW), false));
+        NodeLayout member = cluster.layout(replacement.member(), State.NEW);
+        Stage check = Stage.of(member.runtime().checkDefinition(member, true, false));
         return Stage.sequence(
                 List.of(check.onlyIf(!hasOldData && !stages.isEmpty())),
                 stages,
@@ -89,7 +89,7 @@ record RebuildMember(ReplaceMember replacement, ApiServers apiServers) implement
                 Stage.of(new CheckMajority(member(), others)),
                 Stage.of(new MoveLeader(member(), others)),
                 Stage.of(StopMember.keepingQuorum(layout.node(), others)),
-                RevertDataDirectory.of(List.of(layout)),
+                RemovalStages.revertDataDirectories(List.of(layout)),
                 Stage.of(new DisarmCorruptAlarm(others)));
     }
 

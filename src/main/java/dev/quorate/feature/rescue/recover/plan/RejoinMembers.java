@@ -3,7 +3,7 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.change.stages.FenceMember;
@@ -80,8 +80,8 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
     }
 
     @Override
-    public ContainerSupport containerSupport() {
-        return ContainerSupport.CONTROLS;
+    public MemberAccess access() {
+        return MemberAccess.CONTROLS;
     }
 
     @Override

@@ -4,7 +4,7 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.operation.ContainerSupport;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.format.snapshot.SnapshotFile;
@@ -61,8 +61,8 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
     }
 
     @Override
-    public ContainerSupport containerSupport() {
-        return ContainerSupport.CONTROLS;
+    public MemberAccess access() {
+        return MemberAccess.CONTROLS;
     }
 
     @Override

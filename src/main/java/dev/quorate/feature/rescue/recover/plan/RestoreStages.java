@@ -6,9 +6,10 @@ import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.FenceMember;
 import dev.quorate.change.stages.HostPreparation;
 import dev.quorate.change.stages.RecordCluster;
-import dev.quorate.change.step.member.RevertDataDirectory;
+import dev.quorate.change.stages.RemovalStages;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.identity.ExcludedMember;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Deferred;
@@ -107,7 +108,7 @@ final class RestoreStages {
         return Stage.parallel(
                         nodes,
                         node -> new FindClients(node, port, apiServers.names().contains(node.name())))
-                .onlyIf(cluster.spec().service().onHosts());
+                .onlyIf(MemberRuntime.of(cluster.spec()).hasSshHosts());
     }
 
     Stage stopMembers() {
@@ -121,7 +122,7 @@ final class RestoreStages {
                 Stage.parallel(staged, data -> new RestoreData(data, record, snapshot, bump, tools)),
                 apiServers.stop(() -> replaced(staged)),
                 stopMembers(),
-                RevertDataDirectory.of(cluster.reached()),
+                RemovalStages.revertDataDirectories(cluster.reached()),
                 Stage.parallel(staged, ReplaceData::new),
                 Stage.parallel(staged, data -> afterwards(StartMember.withNewData(data.node()), List.of(data))),
                 Stage.of(afterwards(cluster.awaitHealthy(), staged)),

@@ -24,7 +24,7 @@ record StopOldMember(StagedData data) implements Step {
     public void apply() throws InterruptedException {
         // A leader that is asked to stop waits 7 s for a successor, and there is none. All that it acknowledged is in
         // its log.
-        data.node().host().services().kill(data.node().service());
+        data.node().services().kill(data.node().service());
         member().apply();
     }
 

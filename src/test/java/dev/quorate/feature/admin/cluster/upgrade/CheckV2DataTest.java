@@ -12,6 +12,7 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ServiceSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ class CheckV2DataTest {
         Node node = new Node(
                 "etcd1",
                 new LocalHost("etcd1", new Supervisor(Map.of(), Sleeper.real())),
-                "etcd",
+                ServiceSpec.PROCESSES,
                 new InstalledEtcd(directory.resolve("none"), new EtcdVersion(3, 6, 16)),
                 new Node.Configuration(
                         ConfigurationForm.YAML_FILE,

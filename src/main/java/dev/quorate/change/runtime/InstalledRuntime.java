@@ -1,0 +1,91 @@
+package dev.quorate.change.runtime;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.Services;
+import dev.quorate.change.step.member.WriteNodeConfig;
+import dev.quorate.cluster.binary.EtcdProgram;
+import dev.quorate.cluster.binary.InstalledEtcd;
+import dev.quorate.cluster.node.EditScope;
+import dev.quorate.cluster.node.MemberDefinition;
+import dev.quorate.cluster.node.MemberPrograms;
+import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** What the runtimes have in common whose programs and configuration Quorate installs as ordinary files. */
+public abstract class InstalledRuntime implements MemberRuntime {
+
+    @Override
+    public boolean isIsolated() {
+        return false;
+    }
+
+    @Override
+    public Services services(Host host) {
+        return host.services();
+    }
+
+    @Override
+    public String starter(Node node) {
+        return "systemd";
+    }
+
+    @Override
+    public MemberPrograms programs(Node node) {
+        return new InstalledPrograms(node);
+    }
+
+    @Override
+    public ScriptSupport scriptSupport(NodeLayout layout, Path directory) {
+        return new ScriptSupport(List.of(), "", layout.node().service());
+    }
+
+    @Override
+    public String definitionName() {
+        return "the unit";
+    }
+
+    @Override
+    public MemberDefinition definition(NodeLayout layout) {
+        return MemberDefinition.of(StepState.done());
+    }
+
+    @Override
+    public Step writeConfiguration(NodeLayout layout, String mark, EditScope scope) {
+        return WriteNodeConfig.of(layout, mark);
+    }
+
+    private record InstalledPrograms(Node node) implements MemberPrograms {
+
+        @Override
+        public Optional<EtcdVersion> version() throws InterruptedException {
+            return EtcdProgram.versionAt(node.host(), node.program().etcd());
+        }
+
+        @Override
+        public StepState judge(EtcdVersion version) {
+            InstalledEtcd wanted = node.program();
+            return version.equals(wanted.version())
+                    ? StepState.done("etcd " + version + " at " + wanted.etcd())
+                    : StepState.blocked(
+                            "%s is etcd %s, not %s".formatted(wanted.etcd(), version, wanted.version()),
+                            "install etcd " + wanted.version() + " at that path");
+        }
+
+        @Override
+        public Path directory() {
+            return node.program().etcd().resolveSibling("");
+        }
+
+        @Override
+        public Path provide(String program, Path free) {
+            return directory();
+        }
+    }
+}

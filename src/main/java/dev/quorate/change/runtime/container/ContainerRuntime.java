@@ -1,0 +1,210 @@
+package dev.quorate.change.runtime.container;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.ContainerName;
+import dev.quorate.adapter.remote.Containers;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.Services;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.cluster.container.MemberContainer;
+import dev.quorate.cluster.node.EditScope;
+import dev.quorate.cluster.node.MemberDefinition;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.MemberPrograms;
+import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.RenderedFile;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.ServiceSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Members in Docker or Podman containers. */
+public final class ContainerRuntime implements MemberRuntime {
+
+    private static final MemberOwner OWNER = new MemberOwner(
+            "container",
+            "HOST",
+            MemberOwner.Issuer.OWNER,
+            Map.of(
+                    OwnerTask.CREATE, cannot("create them", "start the containers yourself"),
+                    OwnerTask.ADD,
+                            cannot(
+                                    "add a member",
+                                    "run 'member add NAME --peer-urls URL --learner', start a new container with the settings that it prints, and run 'member promote NAME'"),
+                    OwnerTask.REMOVE,
+                            cannot(
+                                    "remove a member",
+                                    "run 'member remove NAME', and remove its container and its entry in initial-cluster"),
+                    OwnerTask.MOVE,
+                            cannot(
+                                    "move a member",
+                                    "run 'member remove NAME' and 'member add NAME --peer-urls URL', and start a container on the new host with the settings that it prints"),
+                    OwnerTask.REPLACE_CA,
+                            cannot(
+                                    "replace their certificates",
+                                    "replace the files that the containers mount, and run 'cluster restart'"),
+                    OwnerTask.CHANGE_VERSION,
+                            cannot(
+                                    "change their version",
+                                    "run 'snapshot save', then change the image of one container at a time, by at most one minor version, and wait until 'status' is healthy after each"),
+                    OwnerTask.CONFIGURE,
+                            cannot("change their definition", "make the change in the definition of the containers")));
+
+    private static MemberOwner.Reservation cannot(String task, String procedure) {
+        return new MemberOwner.Reservation("so Quorate cannot " + task, procedure, true);
+    }
+
+    static ContainerName containerOf(Node node) {
+        return ContainerName.ofService(node.service()).orElseThrow();
+    }
+
+    @Override
+    public ServiceSpec.Manager manager() {
+        return ServiceSpec.Manager.CONTAINER;
+    }
+
+    @Override
+    public MemberOwner owner() {
+        return OWNER;
+    }
+
+    @Override
+    public boolean hasSshHosts() {
+        return true;
+    }
+
+    @Override
+    public boolean isIsolated() {
+        return true;
+    }
+
+    @Override
+    public boolean servesOnlyInside(NodeSpec member) {
+        return member.container()
+                .filter(container -> container.endpoint().isEmpty())
+                .isPresent();
+    }
+
+    @Override
+    public Services services(Host host) {
+        return host.services(Containers::new);
+    }
+
+    @Override
+    public String starter(Node node) {
+        return containerOf(node).engine();
+    }
+
+    @Override
+    public Optional<ServiceLog> log(NodeSpec member) {
+        return member.container().map(container -> (host, lines) -> new Containers(host).log(container.id(), lines));
+    }
+
+    @Override
+    public MemberPrograms programs(Node node) {
+        return new ImagePrograms(node, containerOf(node));
+    }
+
+    /** {@code programs} begins with the directory of the container's process in /proc, which is another one after each restart. */
+    @Override
+    public ScriptSupport scriptSupport(NodeLayout layout, Path directory) {
+        ContainerName container = containerOf(layout.node());
+        Path script = directory.resolve("container.sh");
+        String command = Stream.concat(Stream.of("sh", script), Stream.of(Containers.arguments(container, "programs")))
+                .map(Object::toString)
+                .map(word -> word.isEmpty() ? "''" : ShellCommand.quote(word))
+                .collect(Collectors.joining(" "));
+        return new ScriptSupport(
+                List.of(new RenderedFile(script, Containers.SCRIPT.text(), FileAccess.PRIVATE)),
+                "programs=$(%s) && [ -n \"$programs\" ] || programs=/container-is-not-running\n".formatted(command),
+                container.unit().orElse(container.engine() + ".service"));
+    }
+
+    @Override
+    public String definitionName() {
+        return "the unit";
+    }
+
+    @Override
+    public MemberDefinition definition(NodeLayout layout) throws InterruptedException {
+        return MemberDefinition.of(new CheckContainer(layout.node(), true).inspect());
+    }
+
+    @Override
+    public Optional<Step> checkDefinition(NodeLayout layout, boolean controls, boolean reverts) {
+        return Optional.of(new CheckContainer(layout.node(), controls));
+    }
+
+    @Override
+    public SettingRisks risks(NodeLayout layout) throws InterruptedException {
+        MemberContainer container = MemberContainer.require(layout.host(), containerOf(layout.node()));
+        boolean forced = container
+                .settings()
+                .get(Setting.FORCE_NEW_CLUSTER)
+                .filter(Boolean::parseBoolean)
+                .isPresent();
+        return new SettingRisks(
+                forced ? List.of("the container " + container.definition().id().name()) : List.of(),
+                container.withoutVolume());
+    }
+
+    @Override
+    public Step writeConfiguration(NodeLayout layout, String mark, EditScope scope) {
+        return new CheckContainer(layout.node(), false);
+    }
+
+    @Override
+    public Step writeService(NodeLayout layout, EditScope scope) {
+        return new CheckContainer(layout.node(), false);
+    }
+
+    @Override
+    public Optional<Step> joinOnce(Node node) {
+        return Optional.of(new JoinInTemporaryContainer(node));
+    }
+
+    private record ImagePrograms(Node node, ContainerName container) implements MemberPrograms {
+
+        @Override
+        public Optional<EtcdVersion> version() throws InterruptedException {
+            Optional<MemberContainer> found = MemberContainer.on(node.host(), container);
+            return found.isEmpty() ? Optional.empty() : found.get().version();
+        }
+
+        @Override
+        public StepState judge(EtcdVersion version) {
+            EtcdVersion wanted = node.program().version();
+            return version.minorVersion().equals(wanted.minorVersion())
+                    ? StepState.done("etcd " + version + " in its image")
+                    : StepState.blocked(
+                            "the image has etcd %s, but the cluster file specifies %s".formatted(version, wanted),
+                            "give all containers the same minor version, then run 'cluster adopt NAME --hosts HOST --force'");
+        }
+
+        @Override
+        public Path directory() throws InterruptedException {
+            return new Containers(node.host())
+                    .programs(container)
+                    .orElse(node.program().etcd().resolveSibling(""));
+        }
+
+        @Override
+        public Path provide(String program, Path free) throws InterruptedException {
+            String image =
+                    MemberContainer.require(node.host(), container).definition().imageId();
+            new Containers(node.host()).extract(container, image, program, free.resolve(program));
+            return free;
+        }
+    }
+}

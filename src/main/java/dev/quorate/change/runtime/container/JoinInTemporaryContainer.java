@@ -1,0 +1,72 @@
+package dev.quorate.change.runtime.container;
+
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ContainerName;
+import dev.quorate.adapter.remote.Containers;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.step.member.StopMember;
+import dev.quorate.cluster.container.MemberContainer;
+import dev.quorate.cluster.container.TemporaryContainer;
+import dev.quorate.cluster.node.LogReason;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
+import java.time.Duration;
+import java.util.List;
+
+/** Gives a container that was added to the cluster its first data. See {@link TemporaryContainer}. */
+record JoinInTemporaryContainer(Node node) implements Step {
+
+    private static final Duration LIMIT = Duration.ofMinutes(30);
+
+    @Override
+    public StepLabel label() {
+        return new StepLabel("join in a temporary container", node.name());
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        if (!new Containers(node.host()).isJoining(ContainerRuntime.containerOf(node)) && hasJoined()) {
+            return StepState.done("the member already has the cluster's data");
+        }
+        return StepState.needed(
+                "the member has no data yet",
+                List.of("run the member's image once with its volumes and networks, then remove that container"));
+    }
+
+    /** An etcd that could not join leaves a database without members. */
+    private boolean hasJoined() throws InterruptedException {
+        return node.readData()
+                .filter(data -> data.database().stream()
+                        .flatMap(database -> database.cluster().members().stream())
+                        .anyMatch(member -> member.id() == data.memberId()))
+                .isPresent();
+    }
+
+    @Override
+    public void apply() throws InterruptedException {
+        ContainerName id = ContainerRuntime.containerOf(node);
+        if (!new Containers(node.host()).isJoining(id)) {
+            StopMember.regardlessOfQuorum(node).apply(); // without data it has no vote, but it may be restarting
+        }
+        if (node.host().files().stat(node.dataDirectory()).isEmpty()) {
+            node.host().files().makeDirectory(node.dataDirectory(), node.access(FileAccess.PRIVATE_DIRECTORY));
+        }
+        CommandResult result = new TemporaryContainer(
+                        MemberContainer.require(node.host(), id),
+                        String.join(",", node.settings().list(Setting.INITIAL_CLUSTER)))
+                .run(LIMIT);
+        if (!result.succeeded() && !result.text().isBlank()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "etcd exited in the temporary container: "
+                            + LogReason.of(result.text().lines().toList()),
+                    "correct the cause, then run the command again");
+        }
+        result.orThrow();
+    }
+}

@@ -1,0 +1,216 @@
+package dev.quorate.change.runtime.pod;
+
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.Services;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.adapter.remote.StaticPods;
+import dev.quorate.change.runtime.ForceFlag;
+import dev.quorate.change.step.member.WriteNodeConfig;
+import dev.quorate.cluster.node.EditScope;
+import dev.quorate.cluster.node.ForcedStart;
+import dev.quorate.cluster.node.MemberDefinition;
+import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.MemberPrograms;
+import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.node.MemberStorage;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.node.SeparateRestore;
+import dev.quorate.cluster.node.TemporaryFlags;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.nodeconfig.RenderedFile;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ServiceSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Members as kubeadm's static pods. */
+public final class PodRuntime implements MemberRuntime {
+
+    private static final MemberOwner KUBEADM = new MemberOwner(
+            "static pod",
+            "NODE",
+            MemberOwner.Issuer.KUBEADM,
+            Map.of(
+                    OwnerTask.CREATE,
+                            new MemberOwner.Reservation(
+                                    "which only kubeadm creates",
+                                    "run 'kubeadm init' on a new node; for an existing cluster,",
+                                    false),
+                    OwnerTask.ADD, kubeadm("adds members", "run 'kubeadm join --control-plane' on the new node"),
+                    OwnerTask.REMOVE,
+                            kubeadm(
+                                    "removes members",
+                                    "run 'kubeadm reset' on the node; if the node no longer exists, run 'member remove NAME'"
+                                            + " and 'kubectl delete node NAME'"),
+                    OwnerTask.MOVE,
+                            kubeadm(
+                                    "moves members to other nodes",
+                                    "run 'kubeadm reset' on the old node, or 'member remove NAME' if it no longer exists, and"
+                                            + " then 'kubeadm join --control-plane' on the new node"),
+                    OwnerTask.REPLACE_CA,
+                            kubeadm(
+                                    "manages their CA",
+                                    "to renew certificates, run 'pki renew --all'; to replace the CA, follow 'Manual Rotation"
+                                            + " of CA Certificates' in the Kubernetes documentation"),
+                    OwnerTask.CHANGE_VERSION,
+                            kubeadm(
+                                    "changes their version",
+                                    "run 'kubeadm upgrade apply VERSION' on the first node and 'kubeadm upgrade node' on the others")));
+
+    private static MemberOwner.Reservation kubeadm(String task, String procedure) {
+        return new MemberOwner.Reservation("so kubeadm " + task, procedure, true);
+    }
+
+    @Override
+    public ServiceSpec.Manager manager() {
+        return ServiceSpec.Manager.STATIC_POD;
+    }
+
+    @Override
+    public MemberOwner owner() {
+        return KUBEADM;
+    }
+
+    @Override
+    public boolean hasSshHosts() {
+        return true;
+    }
+
+    /** The pod has the network of its node, runs as root, and mounts each directory at the path that it has there. */
+    @Override
+    public boolean isIsolated() {
+        return false;
+    }
+
+    @Override
+    public Services services(Host host) {
+        return host.services(StaticPods::new);
+    }
+
+    @Override
+    public String starter(Node node) {
+        return "the kubelet";
+    }
+
+    @Override
+    public MemberPrograms programs(Node node) {
+        return new PodPrograms(node);
+    }
+
+    /** The programs of a pod are below the root of its process, which is another one after each restart. */
+    @Override
+    public ScriptSupport scriptSupport(NodeLayout layout, Path directory) {
+        Path script = directory.resolve("pod.sh");
+        return new ScriptSupport(
+                List.of(new RenderedFile(script, StaticPods.SCRIPT.text(), FileAccess.PRIVATE)),
+                "programs=$(sh %s %s root)$programs\n"
+                        .formatted(script, layout.node().service()),
+                "kubelet.service");
+    }
+
+    @Override
+    public String definitionName() {
+        return "its manifest";
+    }
+
+    @Override
+    public MemberDefinition definition(NodeLayout layout) throws InterruptedException {
+        Optional<MemberManifest> found = MemberManifest.on(layout.host());
+        if (found.isEmpty()) {
+            return MemberDefinition.of(MemberManifest.missing());
+        }
+        return new MemberDefinition(
+                MemberDefinition.of(new CheckManifest(layout, true).judge(found.get()))
+                        .obstacle(),
+                Optional.of(found.get().files().current())
+                        .filter(file -> !file.equals(layout.spec().service().file())),
+                SeparateRestore.of(layout, found.get().content()));
+    }
+
+    @Override
+    public Optional<Step> checkDefinition(NodeLayout layout, boolean controls, boolean reverts) {
+        return Optional.of(new CheckManifest(layout, reverts));
+    }
+
+    @Override
+    public SettingRisks risks(NodeLayout layout) throws InterruptedException {
+        return ForceFlag.in(layout, layout.node().service());
+    }
+
+    @Override
+    public Step writeConfiguration(NodeLayout layout, String mark, EditScope scope) {
+        return WriteNodeConfig.of(layout, mark);
+    }
+
+    @Override
+    public Step writeService(NodeLayout layout, EditScope scope) {
+        return new EditManifest(layout);
+    }
+
+    @Override
+    public Optional<TemporaryFlags> temporaryFlags(Node node) {
+        return Optional.of(new ReplacedManifest(node));
+    }
+
+    @Override
+    public Optional<GuardStep> guardDefinition(Node node) {
+        return Optional.of(new GuardManifest(node));
+    }
+
+    @Override
+    public Optional<Step> revertDataDirectory(NodeLayout layout) {
+        return Optional.of(new RevertDataDirectory(layout));
+    }
+
+    @Override
+    public Optional<ForcedStart> forcedStart(Node node) {
+        return Optional.of(new StartOutsidePod(node));
+    }
+
+    /** A manifest survives a reboot, and the kubelet would start the pod with the option again and again. */
+    private record StartOutsidePod(Node node) implements ForcedStart {
+
+        @Override
+        public Optional<String> obstacle() {
+            return node.settings()
+                    .path(Setting.WAL_DIR)
+                    .map(_ -> "a static pod with wal-dir cannot be recovered in place");
+        }
+
+        @Override
+        public List<String> changes() {
+            return List.of("run etcd from the pod's image once on that data, outside the pod");
+        }
+
+        @Override
+        public String result() {
+            return "it is the only member";
+        }
+
+        @Override
+        public boolean hasRemains() throws InterruptedException {
+            return node.host().files().stat(MemberStorage.workDirectory(node)).isPresent();
+        }
+
+        @Override
+        public void start(LogReplay replay) throws InterruptedException {
+            Path directory = MemberStorage.workDirectory(node);
+            node.host()
+                    .run(ShellScript.file("copy-data", "copy the data directory")
+                            .changes("", "", directory))
+                    .orThrow();
+            node.host()
+                    .run(ShellCommand.changes("ln", "-s", "--", node.dataDirectory(), directory.resolve("data")))
+                    .orThrow();
+            replay.run(directory);
+            node.host().files().delete(directory);
+        }
+    }
+}

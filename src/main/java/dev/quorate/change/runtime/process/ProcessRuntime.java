@@ -1,0 +1,115 @@
+package dev.quorate.change.runtime.process;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.runtime.ForceFlag;
+import dev.quorate.change.runtime.InstalledRuntime;
+import dev.quorate.change.step.host.ContentComparison;
+import dev.quorate.change.step.host.WantedFile;
+import dev.quorate.change.step.member.AdoptedFileGuard;
+import dev.quorate.change.step.member.StopMember;
+import dev.quorate.cluster.node.EditScope;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.ServiceUnit;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.RenderedFile;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.ServiceSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Members as processes of this machine, each started by a script and watched by Quorate's own supervisor. */
+public final class ProcessRuntime extends InstalledRuntime {
+
+    @Override
+    public ServiceSpec.Manager manager() {
+        return ServiceSpec.Manager.PROCESS;
+    }
+
+    @Override
+    public MemberOwner owner() {
+        return MemberOwner.none("local process");
+    }
+
+    @Override
+    public boolean hasSshHosts() {
+        return false;
+    }
+
+    @Override
+    public Optional<Host> ownHost(ClusterSpec cluster, NodeSpec member, Path directory, Sleeper pause) {
+        return Optional.of(new MemberProcesses(directory, pause).of(cluster, member));
+    }
+
+    @Override
+    public SettingRisks risks(NodeLayout layout) throws InterruptedException {
+        return ForceFlag.in(layout, "");
+    }
+
+    @Override
+    public Step writeService(NodeLayout layout, EditScope scope) {
+        RenderedFile script = layout.unit().rendered();
+        ContentComparison meaning = WantedFile.foundedElsewhere(layout, Optional.of(script));
+        return AdoptedFileGuard.around(
+                new WriteStartScript(new WantedFile(layout.host(), script, layout.joined(), meaning)), layout);
+    }
+
+    @Override
+    public Optional<RenderedFile> render(ServiceUnit unit) {
+        return Optional.of(new StartScript(unit.service(), unit.environmentFile(), unit.command()).rendered());
+    }
+
+    @Override
+    public Optional<Step> removeService(NodeLayout layout) {
+        return Optional.of(
+                new RemoveStartScript(layout.node(), layout.spec().service().file()));
+    }
+
+    private record WriteStartScript(WantedFile file) implements Step {
+
+        @Override
+        public StepLabel label() {
+            return new StepLabel("write unit", file.host().name());
+        }
+
+        @Override
+        public StepState inspect() throws InterruptedException {
+            return file.judge(file.find());
+        }
+
+        @Override
+        public void apply() throws InterruptedException {
+            file.write(file.find());
+        }
+    }
+
+    private record RemoveStartScript(Node node, Path file) implements Step {
+
+        @Override
+        public StepLabel label() {
+            return new StepLabel("remove service", node.host().name());
+        }
+
+        @Override
+        public StepState inspect() throws InterruptedException {
+            if (node.host().files().stat(file).isEmpty()) {
+                return StepState.done(file + " does not exist");
+            }
+            List<String> removal = List.of("delete " + file);
+            return node.status().inactive()
+                    ? StepState.needed(file + " exists", removal)
+                    : StepState.unknownUntil(StopMember.TITLE, removal);
+        }
+
+        @Override
+        public void apply() throws InterruptedException {
+            node.host().files().delete(file);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package dev.quorate.change.runtime.systemd;
+
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.runtime.ForceFlag;
+import dev.quorate.change.runtime.InstalledRuntime;
+import dev.quorate.change.step.host.ContentComparison;
+import dev.quorate.change.step.host.WantedFile;
+import dev.quorate.change.step.member.AdoptedFileGuard;
+import dev.quorate.cluster.node.EditScope;
+import dev.quorate.cluster.node.ForcedStart;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.ServiceUnit;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.nodeconfig.RenderedFile;
+import dev.quorate.model.spec.ServiceSpec;
+import java.util.Optional;
+
+/** Members as systemd units. The files of an adopted member are edited; all others are written as a whole. */
+public final class SystemdRuntime extends InstalledRuntime {
+
+    private static final ShellScript DISABLE = ShellScript.file("disable-service", "disable the unit");
+
+    @Override
+    public ServiceSpec.Manager manager() {
+        return ServiceSpec.Manager.SYSTEMD;
+    }
+
+    @Override
+    public MemberOwner owner() {
+        return MemberOwner.none("systemd unit");
+    }
+
+    @Override
+    public boolean hasSshHosts() {
+        return true;
+    }
+
+    @Override
+    public Optional<StartControl> startControl(Node node) {
+        return Optional.of(new StartControl(
+                ShellCommand.reads("systemctl", "is-enabled", "--", node.service()), DISABLE.changes(node.service())));
+    }
+
+    @Override
+    public SettingRisks risks(NodeLayout layout) throws InterruptedException {
+        return ForceFlag.in(layout, layout.node().service());
+    }
+
+    @Override
+    public Step writeConfiguration(NodeLayout layout, String mark, EditScope scope) {
+        return layout.adopted()
+                ? AdoptedFileGuard.around(new EditConfiguration(layout, scope), layout)
+                : super.writeConfiguration(layout, mark, scope);
+    }
+
+    @Override
+    public Step writeService(NodeLayout layout, EditScope scope) {
+        if (layout.adopted()) {
+            return AdoptedFileGuard.around(new EditUnit(layout, scope), layout);
+        }
+        ContentComparison meaning =
+                WantedFile.foundedElsewhere(layout, Optional.of(layout.unit().rendered()));
+        return AdoptedFileGuard.around(new WriteUnit(layout.host(), layout.unit(), layout.joined(), meaning), layout);
+    }
+
+    @Override
+    public Optional<RenderedFile> render(ServiceUnit unit) {
+        return Optional.of(new GeneratedUnit(unit.service(), unit.environmentFile(), unit.command()).rendered());
+    }
+
+    @Override
+    public Optional<Step> removeService(NodeLayout layout) {
+        return Optional.of(
+                layout.adopted()
+                        ? new DisableService(layout.node())
+                        : new RemoveService(layout.host(), layout.spec().service()));
+    }
+
+    @Override
+    public Optional<ForcedStart> forcedStart(Node node) {
+        return Optional.of(new ForcedUnitStart(node));
+    }
+}
