@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.TextFile;
 import dev.quorate.model.spec.file.ClusterFiles;
 import java.io.IOException;
@@ -197,5 +198,18 @@ public final class ContextStore {
 
     private static OperatorException unreadable(Path file, IOException cause) {
         return OperatorException.of(ExitCode.IO, "cannot read " + file + ": " + cause.getMessage());
+    }
+
+    /** Writes files that only their owner may read. A file is written completely or not at all. */
+    private static final class PrivateFile {
+
+        /** Replaces {@code file}. Missing directories are created, accessible only to their owner. */
+        static void write(Path file, String text) {
+            try {
+                AtomicFile.write(file, text);
+            } catch (IOException e) {
+                throw OperatorException.of(ExitCode.IO, "cannot write " + file + ": " + e.getMessage());
+            }
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.io.StringReader;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.NoSuchAlgorithmException;
@@ -15,14 +16,18 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.misc.MiscObjectIdentifiers;
+import org.bouncycastle.asn1.misc.ScryptParams;
 import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.EncryptedPrivateKeyInfo;
 import org.bouncycastle.asn1.pkcs.EncryptionScheme;
 import org.bouncycastle.asn1.pkcs.KeyDerivationFunc;
 import org.bouncycastle.asn1.pkcs.PBES2Parameters;
 import org.bouncycastle.asn1.pkcs.PBKDF2Params;
+import org.bouncycastle.asn1.pkcs.PKCS12PBEParams;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
@@ -165,6 +170,42 @@ public final class EncryptedKeys {
                             .setProvider(provider)
                             .build(passphrase.characters()))
                     .getEncoded();
+        }
+    }
+
+    /** Limits the work for decrypting a key: a file could ask for billions of rounds or gigabytes of memory. */
+    private static final class KeyDerivation {
+
+        /** About 20 s. openssl's default is 2,048, ours is 600,000. */
+        private static final BigInteger MOST_ROUNDS = BigInteger.valueOf(20_000_000);
+
+        private static final BigInteger MOST_MEMORY = BigInteger.valueOf(256 << 20);
+        private static final BigInteger SCRYPT_BLOCK = BigInteger.valueOf(128);
+
+        static boolean isBearable(AlgorithmIdentifier encryption) {
+            if (encryption.getAlgorithm().equals(PKCSObjectIdentifiers.id_PBES2)) {
+                return isBearable(
+                        PBES2Parameters.getInstance(encryption.getParameters()).getKeyDerivationFunc());
+            }
+            ASN1Encodable parameters = encryption.getParameters();
+            return parameters == null
+                    || isFew(PKCS12PBEParams.getInstance(parameters).getIterations());
+        }
+
+        private static boolean isBearable(KeyDerivationFunc function) {
+            if (function.getAlgorithm().equals(MiscObjectIdentifiers.id_scrypt)) {
+                ScryptParams scrypt = ScryptParams.getInstance(function.getParameters());
+                BigInteger memory =
+                        SCRYPT_BLOCK.multiply(scrypt.getCostParameter()).multiply(scrypt.getBlockSize());
+                return memory.compareTo(MOST_MEMORY) <= 0 && isFew(scrypt.getParallelizationParameter());
+            }
+            boolean usual = function.getAlgorithm().equals(PKCSObjectIdentifiers.id_PBKDF2);
+            return !usual
+                    || isFew(PBKDF2Params.getInstance(function.getParameters()).getIterationCount());
+        }
+
+        private static boolean isFew(BigInteger rounds) {
+            return rounds.signum() > 0 && rounds.compareTo(MOST_ROUNDS) <= 0;
         }
     }
 }

@@ -92,4 +92,35 @@ public final class CommandCatalog {
             throw e.getCause() instanceof Exception thrown ? thrown : e;
         }
     }
+
+    /** The order of the headings in help. */
+    private static final class HelpGroups {
+
+        private static final List<String> ORDER = List.of(
+                "Session",
+                "Keys",
+                "Kubernetes",
+                "Membership",
+                "Access",
+                "Cluster",
+                "Health",
+                "Recovery",
+                "Snapshots",
+                "Space",
+                "Certificates",
+                "Hosts",
+                "Console",
+                "Practice");
+
+        /** {@code commands} by their headings. Those under one heading keep their order; an unknown heading comes last. */
+        static List<CommandSpec> sorted(List<CommandSpec> commands) {
+            return commands.stream()
+                    .sorted(Comparator.comparingInt(HelpGroups::rank))
+                    .toList();
+        }
+
+        private static int rank(CommandSpec command) {
+            return ORDER.contains(command.group()) ? ORDER.indexOf(command.group()) : ORDER.size();
+        }
+    }
 }

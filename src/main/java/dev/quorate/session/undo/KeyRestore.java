@@ -8,7 +8,11 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
 import dev.quorate.session.Connections;
 import java.util.HashSet;
 import java.util.List;
@@ -147,5 +151,37 @@ public final class KeyRestore {
                 "these keys were skipped because another client changed them in the meantime: " + named
                         + (refused.size() > NAMED ? " and " + (refused.size() - NAMED) + " more" : ""),
                 "to see what happened to a key, run kv history KEY");
+    }
+
+    /**
+     * The result of restoring keys.
+     *
+     * @param refused keys that were not written, because somebody else had changed them
+     */
+    private record RestoredKeysView(long changed, List<Bytes> refused) implements View {
+
+        @Override
+        public Tree tree() {
+            return Tree.fields()
+                    .put("changed", changed)
+                    .putUnlessEmpty(
+                            "refused",
+                            refused.stream()
+                                    .map(key -> Tree.of(key.unsafeArray()))
+                                    .toList())
+                    .build();
+        }
+
+        @Override
+        public Table table() {
+            return Table.leftAligned(
+                    List.of("changed", "refused"),
+                    List.of(List.of(Long.toString(changed), Integer.toString(refused.size()))));
+        }
+
+        @Override
+        public void lines(LineSink out) {
+            out.line(changed == 1 ? "1 key changed" : changed + " keys changed");
+        }
     }
 }

@@ -1,10 +1,13 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import com.google.protobuf.ByteString;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.grpc.proto.MaintenanceGrpc;
 import dev.quorate.adapter.etcd.grpc.proto.StatusRequest;
 import dev.quorate.adapter.etcd.grpc.proto.StatusResponse;
+import dev.quorate.adapter.etcd.grpc.proto.WatchAnswer;
+import dev.quorate.adapter.etcd.grpc.proto.WatchCreateRequest;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Interruption;
@@ -12,9 +15,11 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import io.grpc.Deadline;
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Explains why a call failed, and asks the cluster for details that the failure itself lacks. */
@@ -182,5 +187,36 @@ final class CallFailures {
     private StatusResponse ask(Endpoint endpoint) throws CallFailedException, InterruptedException {
         Deadline deadline = Deadline.after(ASK_MILLIS, TimeUnit.MILLISECONDS);
         return calls.at(endpoint).once(STATUS, StatusRequest.getDefaultInstance(), deadline);
+    }
+
+    /**
+     * Finds the oldest revision that can still be read. etcd has no call for it, but reports it when it refuses a watch
+     * from revision 1.
+     */
+    private static final class CompactedRevision {
+
+        private static final Duration PATIENCE = Duration.ofMillis(500);
+
+        private final Calls calls;
+
+        CompactedRevision(Calls calls) {
+            this.calls = calls;
+        }
+
+        Optional<Long> find() throws InterruptedException {
+            WatchCreateRequest fromTheBeginning = WatchCreateRequest.newBuilder()
+                    .setKey(ByteString.copyFrom(new byte[1]))
+                    .setStartRevision(1)
+                    .build();
+            try (WatchStream stream = WatchStream.open(calls, Set.of(), fromTheBeginning, false)) {
+                Optional<WatchAnswer> answer = stream.next(PATIENCE);
+                while (answer.isPresent() && !answer.get().getCanceled()) {
+                    answer = stream.next(PATIENCE);
+                }
+                return answer.map(WatchAnswer::getCompactRevision).filter(revision -> revision > 0);
+            } catch (CallFailedException | OperatorException e) {
+                return Optional.empty();
+            }
+        }
     }
 }

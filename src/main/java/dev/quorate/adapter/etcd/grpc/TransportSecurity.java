@@ -3,6 +3,8 @@ package dev.quorate.adapter.etcd.grpc;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.Tunnels;
+import dev.quorate.adapter.x509.P256Verification;
+import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -231,5 +234,18 @@ final class TransportSecurity {
             store.setCertificateEntry("ca" + number++, authority);
         }
         return store;
+    }
+
+    /** Installs {@link P256Verification} while the connection is being made. A handshake that comes first is verified by the JDK. */
+    private static final class SignatureStart {
+
+        private static final AtomicBoolean BEGUN = new AtomicBoolean();
+
+        /** Starts that on another thread, once in a process. */
+        static void begin() {
+            if (!BEGUN.getAndSet(true)) {
+                Daemons.start("load signatures", P256Verification::install);
+            }
+        }
     }
 }

@@ -9,8 +9,10 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
@@ -108,6 +110,42 @@ final class Runner {
             killing.run(elevation.line(kill), elevation.input(InputStream.nullInputStream()), ENDING);
         } catch (IOException | InterruptedException | TimeoutException _) {
             return;
+        }
+    }
+
+    /** Keeps the output of a command up to a limit, so that a host that writes without end cannot exhaust this machine's memory. */
+    private static final class CollectedOutput implements CommandOutput {
+
+        /** Bytes per stream: far more than any file read from a host, and small enough for several hosts at once. */
+        static final int LIMIT = 16 << 20;
+
+        private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+        private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+
+        @Override
+        public void output(byte[] bytes) {
+            keep(output, bytes);
+        }
+
+        @Override
+        public void errors(byte[] bytes) {
+            keep(errors, bytes);
+        }
+
+        /** @throws UncheckedIOException caused by an {@link OutputLimitException}, which ends the command */
+        private static void keep(ByteArrayOutputStream kept, byte[] bytes) {
+            if (kept.size() + bytes.length > LIMIT) {
+                throw new UncheckedIOException(new OutputLimitException());
+            }
+            kept.writeBytes(bytes);
+        }
+
+        byte[] output() {
+            return output.toByteArray();
+        }
+
+        byte[] errors() {
+            return errors.toByteArray();
         }
     }
 }

@@ -2,7 +2,11 @@ package dev.quorate.feature.admin.access;
 
 import dev.quorate.adapter.etcd.Access;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
 import java.util.List;
 
 /** {@code user get --detail}: a user and the permissions of each role. */
@@ -34,5 +38,29 @@ final class UserDetail {
             case TABLE, YAML, AUTO, CSV, MD, JSONL -> true;
             case SIMPLE, JSON, FIELDS, PROTOBUF, PROMETHEUS -> false;
         };
+    }
+
+    /** A line that etcdctl prints between results, in every format. */
+    private record HeadingView(String text) implements View {
+
+        @Override
+        public Tree tree() {
+            return Tree.of(text);
+        }
+
+        @Override
+        public Table table() {
+            return Table.leftAligned(List.of(text), List.of());
+        }
+
+        @Override
+        public void lines(LineSink out) {
+            out.line(text);
+        }
+
+        @Override
+        public boolean sameInEveryFormat() {
+            return true;
+        }
     }
 }

@@ -213,4 +213,19 @@ final class ClusterImport {
         }
         return imported.members();
     }
+
+    /** Moves SSH settings that all members share from the members to the cluster. */
+    private static final class CommonSsh {
+
+        static ClusterSpec lifted(ClusterSpec spec) {
+            if (spec.members().stream().map(NodeSpec::ssh).distinct().count() != 1) {
+                return spec;
+            }
+            SshSpec common = spec.members().getFirst().ssh();
+            return spec.withMembers(spec.members().stream()
+                            .map(member -> member.withSsh(SshSpec.UNSET))
+                            .toList())
+                    .withSsh(common.overlaidBy(spec.ssh()));
+        }
+    }
 }

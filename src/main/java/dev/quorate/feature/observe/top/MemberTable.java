@@ -4,12 +4,14 @@ import dev.quorate.base.failure.Excerpt;
 import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.StyledLine;
 import dev.quorate.kernel.output.Visible;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The members as a table that fits the screen. */
@@ -138,5 +140,25 @@ final class MemberTable {
         return AT_LEFT.contains(column)
                 ? before.and(cell).and(space)
                 : before.and(space).and(cell);
+    }
+
+    /** Draws latencies as a row of bars. The scale is fixed, so that members can be compared: each level is three times slower. */
+    private static final class Sparkline {
+
+        private static final String BARS = "▁▂▃▄▅▆▇";
+        private static final String ASCII_BARS = "_.-=+*#";
+
+        /** @param latencies oldest first, empty where there was no answer; only the last {@code width} are drawn */
+        static String of(List<Optional<Duration>> latencies, int width, boolean unicode) {
+            String bars = unicode ? BARS : ASCII_BARS;
+            StringBuilder line = new StringBuilder(" ".repeat(width));
+            latencies.forEach(latency ->
+                    line.append(latency.map(time -> bars.charAt(level(time))).orElse('x')));
+            return line.substring(line.length() - width);
+        }
+
+        private static int level(Duration time) {
+            return (int) Math.clamp(Math.log(time.toNanos() / 1e6) / Math.log(3), 0, BARS.length() - 1);
+        }
     }
 }

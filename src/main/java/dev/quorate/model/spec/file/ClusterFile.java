@@ -3,12 +3,16 @@ package dev.quorate.model.spec.file;
 import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.base.files.TextFile;
 import dev.quorate.model.spec.ClusterSpec;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 
 /** The file that describes the desired state of a cluster. */
 public final class ClusterFile {
@@ -81,5 +85,24 @@ public final class ClusterFile {
                 ExitCode.INVALID_INPUT,
                 file + " already exists",
                 "move the existing file, or add --force to replace it");
+    }
+
+    /** Writes a file atomically and keeps a copy of the one it replaces as {@code NAME.before}. */
+    private static final class WholeFile {
+
+        static void write(Path file, String text) throws IOException {
+            PrivateFiles.createFolder(file.toAbsolutePath().resolveSibling(""));
+            AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8), _ -> keep(file));
+        }
+
+        private static void keep(Path file) throws IOException {
+            if (Files.isRegularFile(file)) {
+                Files.copy(file, before(file), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+
+        private static Path before(Path file) {
+            return file.resolveSibling(file.getFileName() + ".before");
+        }
     }
 }
