@@ -21,11 +21,6 @@ import java.util.TreeMap;
  */
 public record FoundContent(NodeLayout layout) {
 
-    /** The settings that etcd would have if it were started now, with the data directory filled in. */
-    public NodeSettings settings(Host host) throws InterruptedException {
-        return settings(look(host).unit(layout.spec().service().name()));
-    }
-
     /** Like {@link #settings(Host)}; empty if the host has no unit that starts etcd, or no options for it. */
     Optional<NodeSettings> installedSettings() throws InterruptedException {
         MemberInspector inspector = look(layout.host());

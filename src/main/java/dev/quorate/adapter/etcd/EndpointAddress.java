@@ -55,10 +55,6 @@ record EndpointAddress(String scheme, String host, int port, Optional<Path> sock
         return socket.map(Path::toString).orElseGet(() -> (host.contains(":") ? "[" + host + "]" : host) + ":" + port);
     }
 
-    boolean secure() {
-        return scheme.equals("https") || scheme.equals("unixs");
-    }
-
     private static void requirePrintable(String text) throws BadUrlException {
         if (text.isEmpty()) {
             throw new BadUrlException("it is empty");

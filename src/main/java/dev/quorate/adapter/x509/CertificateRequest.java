@@ -75,16 +75,8 @@ public record CertificateRequest(
         return new CertificateRequest(name, profile, subject, newNames, keyType, keyEncoding, validity, files, special);
     }
 
-    public CertificateRequest withKey(KeyType newType, KeyEncoding newEncoding) {
-        return new CertificateRequest(name, profile, subject, names, newType, newEncoding, validity, files, special);
-    }
-
     public CertificateRequest withValidity(Duration newValidity) {
         return new CertificateRequest(name, profile, subject, names, keyType, keyEncoding, newValidity, files, special);
-    }
-
-    public CertificateRequest withFiles(FileNames newFiles) {
-        return new CertificateRequest(name, profile, subject, names, keyType, keyEncoding, validity, newFiles, special);
     }
 
     public CertificateRequest withSpecial(Special newSpecial) {

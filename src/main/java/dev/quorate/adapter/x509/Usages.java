@@ -24,10 +24,6 @@ public record Usages(Set<KeyUsage> key, Set<ExtendedKeyUsage> extended) {
         return Collections.unmodifiableSet(copy);
     }
 
-    public Usages withKey(Set<KeyUsage> newKey) {
-        return new Usages(newKey, extended);
-    }
-
     public Usages withExtended(Set<ExtendedKeyUsage> newExtended) {
         return new Usages(key, newExtended);
     }

@@ -35,10 +35,6 @@ public final class HistoryFile {
         this.path = path;
     }
 
-    public Path path() {
-        return path;
-    }
-
     /** The stored lines; none if there is no file yet. */
     public List<HistoryEntry> read() {
         if (!Files.isRegularFile(path)) {

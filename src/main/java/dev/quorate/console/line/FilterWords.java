@@ -42,10 +42,6 @@ public final class FilterWords {
             return word;
         }
 
-        public String arguments() {
-            return arguments;
-        }
-
         public String description() {
             return description;
         }

@@ -31,11 +31,6 @@ public final class VisibleOutput extends OutputStream {
         void write(OutputStream out) throws IOException;
     }
 
-    /** Without colours. */
-    public VisibleOutput(OutputStream out, BooleanSupplier interrupted) {
-        this(out, interrupted, Palette.NONE);
-    }
-
     /**
      * @param interrupted whether the line was interrupted; checked before each write
      * @param colours for added and removed lines

@@ -29,11 +29,6 @@ public record MemberHashes(
         uncompared = List.copyOf(uncompared);
     }
 
-    /** The result of a comparison that included every member. */
-    public MemberHashes(long revision, Map<Endpoint, Integer> hashes, RevisionGap gap) {
-        this(revision, hashes, gap, List.of());
-    }
-
     /**
      * Asks the members for their hash at the newest revision that all of them have. Each member reads its whole database for
      * this, so the deadline grows with the size of the database. The command timeout of {@code client} does not apply.

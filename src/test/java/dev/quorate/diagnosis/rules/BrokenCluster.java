@@ -234,7 +234,7 @@ public final class BrokenCluster {
                 (name, hash) -> byEndpoint.put(new Endpoint(name.replace("etcd", "https://10.0.0.") + ":2379"), hash));
         serving = new ServingEvidence(
                 Optional.empty(),
-                new MemberHashes(100, byEndpoint, RevisionGap.NONE),
+                new MemberHashes(100, byEndpoint, RevisionGap.NONE, List.of()),
                 syncs,
                 MassDeletion.Search.NONE,
                 Map.of());
@@ -280,7 +280,8 @@ public final class BrokenCluster {
     /** The last member is up to date with its leader, and yet has only this revision. */
     BrokenCluster lacking(long revision) {
         Endpoint last = members.getLast().state().flatMap(MemberState::endpoint).orElseThrow();
-        return with(new MemberHashes(revision, Map.of(), new RevisionGap(100, Map.of(last, revision), members.size())));
+        return with(new MemberHashes(
+                revision, Map.of(), new RevisionGap(100, Map.of(last, revision), members.size()), List.of()));
     }
 
     BrokenCluster saved(LastSnapshot last) {

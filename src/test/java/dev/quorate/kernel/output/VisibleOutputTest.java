@@ -15,7 +15,7 @@ class VisibleOutputTest {
 
     private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
     private final AtomicBoolean interrupted = new AtomicBoolean();
-    private final VisibleOutput output = new VisibleOutput(shown, interrupted::get);
+    private final VisibleOutput output = new VisibleOutput(shown, interrupted::get, Palette.NONE);
 
     @Test
     void whatATerminalWouldObeyOrNobodyWouldSeeIsShown() throws IOException {

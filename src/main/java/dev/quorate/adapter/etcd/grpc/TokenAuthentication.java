@@ -59,10 +59,6 @@ final class TokenAuthentication {
         }
     }
 
-    TokenAuthentication(Optional<Identity> identity) {
-        this(identity, () -> false);
-    }
-
     /** @param separate whether the endpoints may belong to different clusters now */
     TokenAuthentication(Optional<Identity> identity, BooleanSupplier separate) {
         this.separate = separate;

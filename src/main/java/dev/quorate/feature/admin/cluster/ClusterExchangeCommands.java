@@ -1,7 +1,6 @@
 package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.change.operation.RandomToken;
 import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -53,11 +52,6 @@ public final class ClusterExchangeCommands implements CommandGroup {
     private final ClusterImport importing;
     private final StateDirectory home;
     private final SavedConnection wayIn;
-
-    /** @param local this machine, on which hcloud is run */
-    public ClusterExchangeCommands(StateDirectory home, Sessions sessions, Host local, SavedConnection wayIn) {
-        this(home, sessions, local, wayIn, RandomToken::next);
-    }
 
     ClusterExchangeCommands(
             StateDirectory home, Sessions sessions, Host local, SavedConnection wayIn, Supplier<String> tokens) {

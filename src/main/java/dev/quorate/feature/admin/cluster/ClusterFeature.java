@@ -40,9 +40,14 @@ public record ClusterFeature(
         MemberChanges changes = shared.memberChanges(snapshots);
         ClusterCommands clusters = new ClusterCommands(changes, status);
         return List.of(
-                new ClusterFileCommands(shared.home(), shared.sessions(), new SystemResolver(NAME_SERVER_PATIENCE)),
+                new ClusterFileCommands(
+                        shared.home(), shared.sessions(), new SystemResolver(NAME_SERVER_PATIENCE), RandomToken::next),
                 new ClusterExchangeCommands(
-                        shared.home(), shared.sessions(), shared.thisMachine(), shared.clusterContexts()::connection),
+                        shared.home(),
+                        shared.sessions(),
+                        shared.thisMachine(),
+                        shared.clusterContexts()::connection,
+                        RandomToken::next),
                 adoptCommands(),
                 clusters,
                 new RollingCommands(choice, shared::operations, kind -> switch (kind) {

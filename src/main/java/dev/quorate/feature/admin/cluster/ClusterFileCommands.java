@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.change.operation.RandomToken;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.feature.admin.cluster.lint.ClusterLint;
 import dev.quorate.feature.admin.cluster.lint.NameResolver;
@@ -32,10 +31,6 @@ public final class ClusterFileCommands implements CommandGroup {
     private final ClusterChoice choice;
     private final NewCluster newCluster;
     private final NameResolver resolver;
-
-    public ClusterFileCommands(StateDirectory home, Sessions sessions, NameResolver resolver) {
-        this(home, sessions, resolver, RandomToken::next);
-    }
 
     ClusterFileCommands(StateDirectory home, Sessions sessions, NameResolver resolver, Supplier<String> tokens) {
         this.choice = new ClusterChoice(home, sessions);

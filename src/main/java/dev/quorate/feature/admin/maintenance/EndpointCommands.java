@@ -53,13 +53,13 @@ public final class EndpointCommands implements CommandGroup {
 
     private void status(Invocation line) throws InterruptedException {
         List<Reply<EndpointStatus>> replies = survey.statuses(line.get(CLUSTER));
-        line.print(HexIds.beside(new EndpointStatusView(replies), line.hex()));
+        line.print(HexIds.beside(new EndpointStatusView(replies, Compat.AUTO), line.hex()));
         UnansweredEndpoints.of("status", replies).report(line);
     }
 
     private void hashKv(Invocation line) throws InterruptedException {
         List<Reply<HashKv>> replies = survey.hashes(line.get(CLUSTER), line.get(REVISION));
-        line.print(HexIds.beside(new HashKvView(replies), line.hex()));
+        line.print(HexIds.beside(new HashKvView(replies, Compat.AUTO), line.hex()));
         UnansweredEndpoints.of("hash", replies).report(line);
     }
 
@@ -67,7 +67,7 @@ public final class EndpointCommands implements CommandGroup {
         List<EndpointHealth> checked = survey.ask(survey.endpoints(line.get(CLUSTER)), EndpointHealth::check).stream()
                 .map(EndpointHealth::of)
                 .toList();
-        line.print(new EndpointHealthView(checked));
+        line.print(new EndpointHealthView(checked, Compat.AUTO));
         if (line.format() == OutputFormat.SIMPLE) {
             checked.stream().filter(EndpointHealth::bad).forEach(bad -> line.note(bad.line()));
         }

@@ -10,10 +10,6 @@ import java.util.List;
 
 record EndpointHealthView(List<EndpointHealth> checked, Compat compat) implements View {
 
-    EndpointHealthView(List<EndpointHealth> checked) {
-        this(checked, Compat.AUTO);
-    }
-
     @Override
     public View as(Compat release) {
         return new EndpointHealthView(checked, release);

@@ -57,10 +57,6 @@ record EndpointStatusView(List<Reply<EndpointStatus>> replies, Compat compat) im
         }
     }
 
-    EndpointStatusView(List<Reply<EndpointStatus>> replies) {
-        this(replies, Compat.AUTO);
-    }
-
     @Override
     public View as(Compat release) {
         return new EndpointStatusView(replies, release);

@@ -19,10 +19,6 @@ import java.util.function.BiFunction;
  */
 record HashKvView(List<Reply<HashKv>> replies, Compat compat) implements View {
 
-    HashKvView(List<Reply<HashKv>> replies) {
-        this(replies, Compat.AUTO);
-    }
-
     @Override
     public View as(Compat release) {
         return new HashKvView(replies, release);

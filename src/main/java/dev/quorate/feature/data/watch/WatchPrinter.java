@@ -29,7 +29,7 @@ final class WatchPrinter {
         if (tellsProgress(response)) {
             line.print(new ProgressView(response.header().revision()));
         }
-        line.print(new WatchView(response, line.hex()));
+        line.print(new WatchView(response, line.hex(), Compat.AUTO));
         if (!command.isEmpty()) {
             run(command, response);
         }

@@ -18,10 +18,6 @@ record WatchView(WatchResponse response, boolean hex, Compat compat) implements 
 
     private static final List<String> COLUMNS = List.of("event", "key", "value", "version", "mod revision");
 
-    WatchView(WatchResponse response, boolean hex) {
-        this(response, hex, Compat.AUTO);
-    }
-
     @Override
     public boolean live() {
         return true;

@@ -44,14 +44,6 @@ record Runbook(String name, String title, List<String> text) {
         return all().stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    /** The commands it tells to type. */
-    List<String> commands() {
-        return text.stream()
-                .filter(line -> line.startsWith("    "))
-                .map(String::strip)
-                .toList();
-    }
-
     private static List<String> lines() {
         try (InputStream file = Objects.requireNonNull(Runbook.class.getResourceAsStream(FILE), FILE)) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)

@@ -104,14 +104,6 @@ final class Section {
         return path.isEmpty() ? key : path + "." + key;
     }
 
-    String path() {
-        return path;
-    }
-
-    Position position() {
-        return position;
-    }
-
     /** The position of the value of {@code key}, or else of the key, or else of this section. */
     Position position(String key) {
         Node value = values.get(key);

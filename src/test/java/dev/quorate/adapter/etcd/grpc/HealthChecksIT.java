@@ -90,7 +90,7 @@ final class HealthChecksIT {
             Calls calls = new Calls(
                     settings.endpoints(),
                     channels,
-                    new TokenAuthentication(Optional.empty()),
+                    new TokenAuthentication(Optional.empty(), () -> false),
                     settings,
                     EndpointChoice.ANY);
             long member = calls.call(CallFailures.STATUS, StatusRequest.getDefaultInstance())

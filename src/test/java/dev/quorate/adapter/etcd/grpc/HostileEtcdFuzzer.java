@@ -148,7 +148,7 @@ public final class HostileEtcdFuzzer implements Fuzzer {
     private static void run(FuzzRound round, List<String> words, boolean terminal) {
         InputStream in = new ByteArrayInputStream("mod(\"a\") > \"0\"\n\nget a\n\n\n".getBytes(StandardCharsets.UTF_8));
         var written = new ByteArrayOutputStream();
-        OutputStream out = terminal ? new VisibleOutput(written, () -> false) : written;
+        OutputStream out = terminal ? new VisibleOutput(written, () -> false, Palette.NONE) : written;
         List<String> error = Collections.synchronizedList(new ArrayList<>());
         Streams streams = new Streams(
                 in,

@@ -81,7 +81,7 @@ final class RetriesTest {
 
     private static Retries retries(Rpc.Effect effect) {
         TokenAuthentication authentication =
-                new TokenAuthentication(Optional.of(new EtcdSettings.Credentials("root", "pw")));
+                new TokenAuthentication(Optional.of(new EtcdSettings.Credentials("root", "pw")), () -> false);
         return new Retries(effect, authentication, 2, Duration.ofSeconds(2));
     }
 

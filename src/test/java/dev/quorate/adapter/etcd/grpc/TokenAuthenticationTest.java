@@ -32,7 +32,7 @@ class TokenAuthenticationTest {
 
     private final SilentAtFirst logins = new SilentAtFirst();
     private final TokenAuthentication authentication =
-            new TokenAuthentication(Optional.of(new Credentials("root", "pw")));
+            new TokenAuthentication(Optional.of(new Credentials("root", "pw")), () -> false);
     private Server server;
     private ManagedChannel channel;
 

@@ -66,23 +66,26 @@ class MaintenanceViewsTest {
             List.of(),
             new Storage("3.7.0", 2_147_483_648L, Optional.of(new DowngradeInfo(true, "3.6.0"))));
 
-    private static final EndpointStatusView OF_3_7 = new EndpointStatusView(List.of(answered(FIRST, DOWNGRADING)));
+    private static final EndpointStatusView OF_3_7 =
+            new EndpointStatusView(List.of(answered(FIRST, DOWNGRADING)), Compat.AUTO);
     private static final EndpointStatusView MIXED =
-            new EndpointStatusView(List.of(answered(FIRST, DOWNGRADING), answered(SECOND, LEARNER)));
+            new EndpointStatusView(List.of(answered(FIRST, DOWNGRADING), answered(SECOND, LEARNER)), Compat.AUTO);
     private static final HashKvView HASH_OF_3_7 =
-            new HashKvView(List.of(answered(FIRST, new HashKv(HEADER, -2, -1, 4))));
+            new HashKvView(List.of(answered(FIRST, new HashKv(HEADER, -2, -1, 4))), Compat.AUTO);
 
     enum Case {
         STATUS_STORAGE(OF_3_7),
         STATUS_STORAGE_MIXED(MIXED),
         HASH_REVISION(HASH_OF_3_7),
-        STATUS(new EndpointStatusView(List.of(answered(FIRST, LEADER), answered(SECOND, LEARNER)))),
-        STATUS_PARTIAL(new EndpointStatusView(List.of(failed(SECOND), answered(FIRST, LEADER)))),
-        STATUS_NOTHING(new EndpointStatusView(List.of(failed(SECOND)))),
-        HASH(new HashKvView(List.of(answered(FIRST, new HashKv(HEADER, -2, -1, 0)), failed(SECOND)))),
-        HEALTH(new EndpointHealthView(List.of(
-                new EndpointHealth(FIRST, TOOK, ""),
-                new EndpointHealth(SECOND, Duration.ofMillis(5001), "Active Alarm(s): NOSPACE ")))),
+        STATUS(new EndpointStatusView(List.of(answered(FIRST, LEADER), answered(SECOND, LEARNER)), Compat.AUTO)),
+        STATUS_PARTIAL(new EndpointStatusView(List.of(failed(SECOND), answered(FIRST, LEADER)), Compat.AUTO)),
+        STATUS_NOTHING(new EndpointStatusView(List.of(failed(SECOND)), Compat.AUTO)),
+        HASH(new HashKvView(List.of(answered(FIRST, new HashKv(HEADER, -2, -1, 0)), failed(SECOND)), Compat.AUTO)),
+        HEALTH(new EndpointHealthView(
+                List.of(
+                        new EndpointHealth(FIRST, TOOK, ""),
+                        new EndpointHealth(SECOND, Duration.ofMillis(5001), "Active Alarm(s): NOSPACE ")),
+                Compat.AUTO)),
         ALARMS(AlarmsView.raised(new AlarmList(HEADER, List.of(new Alarm(ID, Alarm.Type.NOSPACE))))),
         ALARMS_NONE(AlarmsView.raised(new AlarmList(HEADER, List.of()))),
         ALARMS_DISARMED(AlarmsView.disarmed(new AlarmList(HEADER, List.of(new Alarm(ID, Alarm.Type.CORRUPT))))),
@@ -116,7 +119,7 @@ class MaintenanceViewsTest {
 
     @Test
     void writesNoAnswersAsThePinnedReleaseDoes() {
-        EndpointStatusView nothing = new EndpointStatusView(List.of(failed(SECOND)));
+        EndpointStatusView nothing = new EndpointStatusView(List.of(failed(SECOND)), Compat.AUTO);
 
         assertThat(written(nothing, OutputFormat.JSON, Compat.V3_5)).isEqualTo("[]\n");
         assertThat(written(nothing, OutputFormat.JSON, Compat.V3_6)).isEqualTo("null\n");

@@ -30,7 +30,9 @@ class WatchViewsTest {
         PROGRESS(new ProgressView(9)),
         NOTHING(view(HEADER, List.of())),
         COMPACTED(new WatchView(
-                new WatchResponse(WatchViewsTest.COMPACTED, List.of(), false, true, 3, "compacted"), false));
+                new WatchResponse(WatchViewsTest.COMPACTED, List.of(), false, true, 3, "compacted"),
+                false,
+                Compat.AUTO));
 
         private final View view;
 
@@ -46,6 +48,6 @@ class WatchViewsTest {
     }
 
     private static View view(ResponseHeader header, List<WatchEvent> events) {
-        return new WatchView(new WatchResponse(header, events, false, false, 0, ""), false);
+        return new WatchView(new WatchResponse(header, events, false, false, 0, ""), false, Compat.AUTO);
     }
 }

@@ -64,7 +64,7 @@ class DoctorTest {
             .map(number -> readings(number, status(CLUSTER, 1000)))
             .toList());
 
-    private DataReadings data = withHashes(new MemberHashes(100, Map.of(), RevisionGap.NONE));
+    private DataReadings data = withHashes(new MemberHashes(100, Map.of(), RevisionGap.NONE, List.of()));
     private HostReadings hosts = HostReadings.NONE;
 
     @Test
@@ -244,7 +244,7 @@ class DoctorTest {
                         member -> member.state().endpoint().orElseThrow(),
                         member -> member.name().equals("etcd2") ? 1 : 2));
         data = new DataReadings(
-                new MemberHashes(9, hashes, RevisionGap.NONE),
+                new MemberHashes(9, hashes, RevisionGap.NONE, List.of()),
                 Optional.of(new LeaseCount(4000, 50, 48)),
                 List.of(),
                 Optional.of(NOW.minus(Duration.ofDays(3))));
